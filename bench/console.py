@@ -21,7 +21,7 @@ from bench.machine import CpuMeter
 from bench.platform import Platform
 from bench.report import Row, percentile, ratios, row
 from bench.runner import Options
-from gateway.interface.controllers.crm.report_controller import REPORTS
+from gateway.interface.controllers.crm.reports.report_controller import REPORTS
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from tests.support.servers.postgres import TestDatabase

@@ -20,8 +20,8 @@ from zlib import crc32
 
 from bench.report import Row, percentile, row
 from bench.runner import Options
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

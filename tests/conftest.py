@@ -11,7 +11,7 @@ import pytest
 import pytest_asyncio
 import structlog
 
-from commerce_agent.domain.services import payment_deadlines
+from commerce_agent.domain.services.payments import deadlines as payment_deadlines
 from shared.config.env_file import PATH_VARIABLE
 from shared.observability.process import tune_garbage_collector
 from shared.persistence.database import Database, open_database

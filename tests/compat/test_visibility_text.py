@@ -3,7 +3,7 @@
 import pytest
 
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
-from commerce_agent.domain.value_objects.role import Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations import filters, queries
 from shared.kernel.ids import new_id

@@ -3,7 +3,7 @@
 import pytest
 from PIL import Image
 
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from tests.support.browser import looking
 from tests.support.console import PHONE, page_problems, sign_in
 from tests.support.fakes.waha_webhooks import CUSTOMER

@@ -5,7 +5,7 @@ from base64 import b64encode
 import pytest
 from playwright.async_api import Browser, expect
 
-from commerce_agent.domain.value_objects.role import Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Role, Visibility
 from tests.support.browser import a_file, looking
 from tests.support.console import DESKTOP, sign_in
 from tests.support.fakes.fake_waha import FakeWaha, Sent, Status

@@ -3,7 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from tests.support.browser import looking
 from tests.support.console import PHONE, page_problems
 from tests.support.product_pages import DRESS, make_a_dress

@@ -19,7 +19,7 @@ import re
 
 import orjson
 
-from gateway.interface.schemas.models import LLMConfigBody
+from gateway.interface.schemas.llm.models import LLMConfigBody
 from llm_worker.domain.value_objects.provider import ProviderType
 from tests.support.llm.job_path import JobPath
 

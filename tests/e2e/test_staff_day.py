@@ -6,7 +6,7 @@ import re
 import pytest
 from playwright.async_api import expect
 
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from tests.support.browser import looking, without_waiting
 from tests.support.console import DESKTOP, PHONE, page_problems, sign_in
 from tests.support.servers.stack import a_product

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 from commerce_agent.application.ports.channels import FileReference
-from commerce_agent.domain.entities.whatsapp_template import TemplateCategory, WhatsAppTemplate
+from commerce_agent.domain.entities.channels.template import TemplateCategory, WhatsAppTemplate
 from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from commerce_agent.infrastructure.whatsapp_cloud import (
     CloudChannelFiles,

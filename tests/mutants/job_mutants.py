@@ -158,7 +158,7 @@ JOBS = (
     Mutant(
         name="answers-without-bounds",
         breaks="a tenant's own server fills the memory of the worker that all share",
-        file=f"{WORKER}/infrastructure/llm/bounded_transport.py",
+        file=f"{WORKER}/infrastructure/llm/providers/bounded_transport.py",
         old="        response.stream = _Body(response.stream, _select_reader(request, response))\n",
         new="",
         tests=(

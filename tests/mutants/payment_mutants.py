@@ -21,7 +21,7 @@ MONEY = (
     Mutant(
         name="amount-not-compared",
         breaks="a provider's payment of the wrong amount counts for the order",
-        file=f"{AGENT}/domain/services/payments.py",
+        file=f"{AGENT}/domain/services/payments/rules.py",
         old="if money.amount != expected:",
         new="if money.amount <= 0:",
         tests=(f"{OUTCOMES}::test_only_exactly_what_was_asked_for_pays_an_order",),

@@ -9,7 +9,7 @@ from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.member import normalize_email
 from commerce_agent.domain.entities.tenant import SlugTaken
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.domain.value_objects.text import line
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry

@@ -10,9 +10,9 @@ from functools import partial
 import pytest
 
 from commerce_agent.application.services.catalogue import ProductService
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.order import IllegalOrderTransition, Order
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.ids import CustomerId

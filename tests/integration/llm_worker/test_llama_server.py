@@ -14,7 +14,7 @@ import pytest
 import pytest_asyncio
 from langchain_core.messages import HumanMessage
 
-from gateway.interface.schemas.models import LLMConfigBody
+from gateway.interface.schemas.llm.models import LLMConfigBody
 from llm_worker.infrastructure.llm.agent_nodes import Route
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.model_call import ModelCaller

@@ -21,10 +21,10 @@ from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm import llm_factory
-from llm_worker.infrastructure.llm.client_pool import ClientPool
 from llm_worker.infrastructure.llm.errors import ModelKeyInvalid, as_platform_error
 from llm_worker.infrastructure.llm.offline_model import OfflineChatModel
 from llm_worker.infrastructure.llm.prepared import ToolSet
+from llm_worker.infrastructure.llm.providers.client_pool import ClientPool
 from shared.kernel.ids import TenantId
 from shared.security.addresses import AddressRefused
 from shared.security.outbound import safe_transport

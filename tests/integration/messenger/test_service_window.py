@@ -6,7 +6,7 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.services.notifications.send import queue_proactive
-from commerce_agent.domain.entities.whatsapp_template import FilledTemplate
+from commerce_agent.domain.entities.channels.template import FilledTemplate
 from commerce_agent.domain.value_objects.whatsapp_templates import WindowClosed
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id

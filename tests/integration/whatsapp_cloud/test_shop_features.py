@@ -16,13 +16,13 @@ from commerce_agent.application.services.conversations.inbox_service import (
 )
 from commerce_agent.application.services.follow_ups.follow_up_service import FollowUpSettings
 from commerce_agent.domain.entities.broadcast import BroadcastDraft
-from commerce_agent.domain.entities.whatsapp_template import (
+from commerce_agent.domain.entities.channels.template import (
     TemplateCategory,
     TemplateStatus,
     WhatsAppTemplate,
 )
-from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind, FollowUpRule
 from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

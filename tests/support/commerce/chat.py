@@ -24,7 +24,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
     ConversationService,
 )
 from commerce_agent.bootstrap import Container, assemble
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

@@ -1,7 +1,7 @@
 """A small coffee shop and bakery in Indonesia, for tests of catalogue and search."""
 
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
 from shared.kernel.money import Money
 
 _MENU = """

@@ -2,15 +2,18 @@
 
 from datetime import UTC, datetime, timedelta
 
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.product import Product, ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.services.sla import Sla
+from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.options import OptionChoice, OptionGroup
-from commerce_agent.domain.value_objects.service_rules import DEFAULT_SLA_TARGETS, BusinessHours
+from commerce_agent.domain.value_objects.tenants.service_rules import (
+    DEFAULT_SLA_TARGETS,
+    BusinessHours,
+)
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 

@@ -7,7 +7,7 @@ from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.proof_filing import _file, take_proof
-from commerce_agent.domain.entities.payment_proof import ProofFile
+from commerce_agent.domain.entities.payments.proof import ProofFile
 from commerce_agent.domain.value_objects.payments import (
     BankAccount,
     CodRule,

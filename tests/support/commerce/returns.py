@@ -6,9 +6,9 @@ from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.value_objects.payments import CodRule
 from commerce_agent.domain.value_objects.pricing import StaffShippingFee
 from shared.kernel.clock import utc_now

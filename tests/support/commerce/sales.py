@@ -7,8 +7,8 @@ from typing import Any
 
 from langchain_core.messages import BaseMessage, ToolMessage
 
-from commerce_agent.domain.value_objects.contact import QuietHours
-from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
+from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
 from tests.support.commerce.agent import ask

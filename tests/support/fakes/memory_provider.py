@@ -24,7 +24,7 @@ from commerce_agent.application.ports.payments.gateway import (
     TransactionState,
     TransactionStatus,
 )
-from commerce_agent.domain.entities.payment_account import PaymentAccount, PaymentAccountNotFound
+from commerce_agent.domain.entities.payments.account import PaymentAccount, PaymentAccountNotFound
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money

@@ -8,13 +8,17 @@ from typing import Any, Generic, Self, TypeVar
 from uuid import UUID
 
 from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
-from commerce_agent.domain.entities.channel import Channel, ChannelNameTaken, ChannelNotFound
+from commerce_agent.domain.entities.catalogue.errors import ProductNotFound, SkuTaken
+from commerce_agent.domain.entities.channels.channel import (
+    Channel,
+    ChannelNameTaken,
+    ChannelNotFound,
+)
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.entities.product_errors import ProductNotFound, SkuTaken
 from commerce_agent.domain.entities.tenant import SlugTaken, Tenant, TenantNotFound
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.value_objects.phone import Phone
+from commerce_agent.domain.value_objects.customers.phone import Phone
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId

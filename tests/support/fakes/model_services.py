@@ -2,7 +2,7 @@
 
 from uuid import uuid4
 
-from gateway.interface.schemas.models import LLMConfigBody
+from gateway.interface.schemas.llm.models import LLMConfigBody
 from shared.kernel.ids import TenantId
 from tests.support.fakes import fake_llm_services as services
 from tests.support.fakes.fake_llm import FakeLlm

@@ -26,8 +26,8 @@ from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.vouchers import VoucherService
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.entities.voucher import VoucherTerms
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules
 from commerce_agent.domain.value_objects.ids import OrderId

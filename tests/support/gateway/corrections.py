@@ -9,7 +9,7 @@ from ai_platform.audit.rules import Bounds
 from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.tasks import NOTIFICATION_TASK
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from shared.cache.memory import MemoryCache
 from shared.messaging.port import Queue

@@ -15,11 +15,11 @@ from commerce_agent.application.services.customers.customer_service import Custo
 from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.payments.refunds import RefundRequest
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import CodRule, ManualMethod, PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Percent, RefundItems, TaxRule
 from shared.kernel.clock import utc_now

@@ -26,7 +26,7 @@ import httpx2
 from pydantic import SecretStr
 
 from ai_platform.audit.rules import Bounds
-from commerce_agent.domain.value_objects.role import Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Role, Visibility
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.services.auth.api_keys import ApiKeyService
 from gateway.application.services.auth.passwords import Passwords

@@ -9,7 +9,7 @@ from ai_platform.demo.drafts import draft_of
 from ai_platform.demo.images import SIDE, draw, draw_missing
 from ai_platform.demo.motifs import MOTIFS
 from ai_platform.demo.shop import Illustration, demo_shops, kopi_braga, sekar_busana
-from commerce_agent.domain.value_objects.phone import parse_phone
+from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from shared.kernel.demo import DEMO_SLUGS
 
 SHOP = kopi_braga()

@@ -13,7 +13,7 @@ from commerce_agent.application.ports.imports.sheets import SheetRow, Unreadable
 from commerce_agent.application.services.imports.report import RowError
 from commerce_agent.application.services.imports.runner import ImportReport
 from commerce_agent.domain.services.imports.cells import BadCell
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.infrastructure.imports import exchange
 from gateway.interface.console.import_texts import error_text

@@ -10,7 +10,7 @@ from asyncpg.pgproto.pgproto import UUID as DriversUUID
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
-from gateway.interface.schemas.jobs import JobResponse
+from gateway.interface.schemas.llm.jobs import JobResponse
 from shared.kernel.ids import TenantId, new_id
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)

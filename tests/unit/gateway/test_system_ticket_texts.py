@@ -3,8 +3,8 @@
 from datetime import UTC, datetime
 
 from commerce_agent.domain.entities.ticket import Ticket, TicketDraft
-from commerce_agent.domain.services.payments import PaymentIssue
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.services.payments.rules import PaymentIssue
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import TEXTS, SystemText
 from gateway.interface.formatting.tickets import ticket_description, ticket_subject

@@ -94,7 +94,7 @@ def _new_password() -> str:
 async def _add(
     tenant: str, email: str, name: str, role: str, password: str, data_dir: Path | None
 ) -> None:
-    from commerce_agent.domain.value_objects.role import Role
+    from commerce_agent.domain.value_objects.tenants.role import Role
 
     if role not in set(Role):
         raise typer.BadParameter(f"choose one of {', '.join(Role)}", param_hint="--role")

@@ -1,11 +1,11 @@
 """A demo shop's products as input for the catalogue."""
 
 from ai_platform.demo.shop import COLOUR, DemoProduct, DemoVariant
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
-from commerce_agent.domain.value_objects.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.deposits import DepositRule
-from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from shared.kernel.money import Money
 from shared.media.shop import DEMO_FOLDER
 

@@ -28,12 +28,12 @@ from commerce_agent.application.services.payments.payment_account_service import
 )
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.vouchers import VoucherService
-from commerce_agent.domain.entities.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound
 from commerce_agent.domain.entities.voucher import VoucherCodeTaken
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import Location
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlSearchSynonyms
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry

@@ -8,7 +8,7 @@ from functools import cache
 from importlib import resources
 from typing import Any, Final
 
-from commerce_agent.domain.value_objects.options import OptionChoice, OptionGroup
+from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup
 from shared.kernel.money import Money
 
 COLOUR: Final = "Warna"

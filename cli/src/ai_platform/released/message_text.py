@@ -4,7 +4,7 @@ from commerce_agent.domain.services.intents.keywords import is_opt_in_keyword, i
 from commerce_agent.domain.services.intents.stop_request import parse_stop_request
 from commerce_agent.domain.services.search.preferences import MAX_PRICE, Preferences
 from commerce_agent.domain.services.text.splitting import _boundaries
-from commerce_agent.domain.value_objects.contact import StopScope
+from commerce_agent.domain.value_objects.customers.contact import StopScope
 
 
 def parse_opt_keyword(text: str | None, *, opted_out: bool) -> bool | None:

@@ -7,7 +7,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.infrastructure.llm.bounded_transport import BoundedTransport
+from llm_worker.infrastructure.llm.providers.bounded_transport import BoundedTransport
 from llm_worker.infrastructure.persistence.llm_config_repository import inspect_own_configs
 from shared.kernel.ids import TenantId
 

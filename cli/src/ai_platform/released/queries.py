@@ -32,7 +32,7 @@ from commerce_agent.domain.entities.broadcast import Broadcast
 from commerce_agent.domain.entities.knowledge import KnowledgeEntry
 from commerce_agent.domain.entities.label import Label
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.payment_proof import PaymentProof
+from commerce_agent.domain.entities.payments.proof import PaymentProof
 from commerce_agent.domain.entities.quick_reply import QuickReply
 from commerce_agent.domain.entities.ticket import Comment, Ticket
 from commerce_agent.domain.entities.ticket_board import TicketBoard
@@ -54,7 +54,7 @@ from commerce_agent.domain.value_objects.ids import (
     VoucherId,
 )
 from commerce_agent.domain.value_objects.payments import PaymentStatus
-from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.domain.value_objects.tenants.role import Viewer
 from shared.kernel.ids import ConversationId, TenantId
 
 

@@ -15,10 +15,10 @@ from commerce_agent.application.services.knowledge.knowledge_service import Know
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.vouchers import VoucherService
-from commerce_agent.domain.entities.channel import ChannelKind
+from commerce_agent.domain.entities.channels.channel import ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.value_objects.contact import QuietHours
-from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
+from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlSearchSynonyms
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from gateway.application.ports.simulated_phone import SimulatedShop

@@ -17,9 +17,9 @@ from ai_platform.demo.shop import DemoOptions, DemoShop, demo_shops
 from ai_platform.errors import CommandFailed
 from ai_platform.scenarios.scenario import StrictModel, documents, problem_of
 from ai_platform.scenarios.vouchers import TaxSpec, VoucherSpec
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.entities.tenant import ShopProfile
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, OutsideArea, Zone
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.delivery import Location

@@ -3,7 +3,7 @@
 from datetime import date
 
 from commerce_agent.application.ports.reports import Metric
-from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from tests.support.commerce.agent import ask
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says

@@ -3,7 +3,7 @@
 from functools import partial
 
 from commerce_agent.application.services.label_service import LabelService
-from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import ask
 from tests.support.commerce.method_sales import a_sale, recap

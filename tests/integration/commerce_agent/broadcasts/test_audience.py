@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from commerce_agent.domain.entities.whatsapp_template import (
+from commerce_agent.domain.entities.channels.template import (
     TemplateCategory,
     TemplateStatus,
     TemplateVariablesMissing,

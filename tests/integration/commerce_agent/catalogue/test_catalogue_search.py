@@ -9,8 +9,8 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.catalogue import SearchResult
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import Product, ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.infrastructure.persistence.catalogue.search import (
     SqlCatalogueSearch,
     SqlSearchSynonyms,

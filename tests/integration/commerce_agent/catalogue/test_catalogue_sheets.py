@@ -13,9 +13,9 @@ from commerce_agent.application.services.imports import runner
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
 from commerce_agent.application.services.imports.undo import NothingToUndo
+from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.entities.variant import Variant
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles

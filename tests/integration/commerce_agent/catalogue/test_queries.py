@@ -5,12 +5,12 @@ from datetime import UTC, datetime
 import pytest
 
 from commerce_agent.application.queries.page import BadCursor, BadLimit, encode_cursor
-from commerce_agent.domain.entities.channel import ChannelKind, ChannelNotFound
+from commerce_agent.domain.entities.catalogue.errors import ProductNotFound
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
+from commerce_agent.domain.entities.channels.channel import ChannelKind, ChannelNotFound
 from commerce_agent.domain.entities.customer import CustomerNotFound
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.product_errors import ProductNotFound
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.value_objects.ids import CustomerId, ProductId
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries

@@ -2,7 +2,9 @@
 
 import pytest
 
-from commerce_agent.domain.entities.channel import (
+from commerce_agent.domain.entities.catalogue.errors import ProductNotFound, SkuTaken
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
+from commerce_agent.domain.entities.channels.channel import (
     Channel,
     ChannelKind,
     ChannelNameTaken,
@@ -11,7 +13,6 @@ from commerce_agent.domain.entities.channel import (
 )
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
 from commerce_agent.domain.entities.product import Product, ProductDraft
-from commerce_agent.domain.entities.product_errors import ProductNotFound, SkuTaken
 from commerce_agent.domain.entities.tenant import (
     ShopProfile,
     SlugTaken,
@@ -19,11 +20,10 @@ from commerce_agent.domain.entities.tenant import (
     TenantNotFound,
     TenantStatus,
 )
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.ids import CustomerId, ProductId
-from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.phone import Phone
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.kernel.money import Money
 from tests.support.commerce.catalogue import NOW, Shop

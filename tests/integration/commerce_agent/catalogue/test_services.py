@@ -6,13 +6,13 @@ from commerce_agent.application.services.channels.secrets import (
     PREVIOUS_WEBHOOK_SECRET,
     ChannelSecrets,
 )
-from commerce_agent.domain.entities.channel import BadChannel, ChannelKind, ChannelState
+from commerce_agent.domain.entities.catalogue.errors import BadProduct, ProductNotFound, SkuTaken
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
+from commerce_agent.domain.entities.channels.channel import BadChannel, ChannelKind, ChannelState
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.product_errors import BadProduct, ProductNotFound, SkuTaken
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantStatus
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.value_objects.phone import BadPhone
+from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.money import CurrencyMismatch, Money
 from tests.support.commerce.catalogue import KEYS, Shop

@@ -7,11 +7,11 @@ from dataclasses import replace
 import pytest
 
 from commerce_agent.application.ports.turns.shop_agent import EffectKey, Fenced, ToolRequest
+from commerce_agent.domain.entities.catalogue.errors import SkuTaken, StockBelowReserved
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.product_errors import SkuTaken, StockBelowReserved
 from commerce_agent.domain.entities.tenant import SlugTaken
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import CustomerId, TurnId
 from shared.kernel.money import Money

@@ -16,7 +16,7 @@ from commerce_agent.application.services.conversations.inbox_service import (
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.service_rules import ServiceRules, Shift
+from commerce_agent.domain.value_objects.tenants.service_rules import ServiceRules, Shift
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper

@@ -9,7 +9,7 @@ import pytest
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.queries import (
     FIRST_PAGE,

@@ -10,14 +10,14 @@ from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
-from commerce_agent.domain.value_objects.contact import QuietHours
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
-from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.domain.value_objects.orders.selling import SellingRules
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
 from tests.support.commerce.chat import ChatEnv

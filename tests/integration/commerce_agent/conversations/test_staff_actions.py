@@ -7,7 +7,7 @@ import pytest
 from commerce_agent.application.services.notifications.send import NothingToSend
 from commerce_agent.domain.entities.conversation import ConversationNotFound, NotOwnedByPerson
 from commerce_agent.domain.entities.customer import RecipientOptedOut
-from commerce_agent.domain.value_objects.phone import BadPhone
+from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from shared.kernel.ids import ConversationId, new_id
 from tests.support import rows
 from tests.support.commerce.chat import ChatEnv

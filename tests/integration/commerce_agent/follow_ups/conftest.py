@@ -19,8 +19,8 @@ from commerce_agent.application.services.follow_ups.follow_up_service import (
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
-from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries

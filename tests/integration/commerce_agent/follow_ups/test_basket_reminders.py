@@ -6,9 +6,9 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from commerce_agent.application.ports.reports import Metric
-from commerce_agent.domain.value_objects.contact import QuietHours
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
-from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 
 BASKET = FollowUpKind.ABANDONED_BASKET

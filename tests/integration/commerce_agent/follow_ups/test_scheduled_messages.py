@@ -11,13 +11,13 @@ from commerce_agent.application.services.follow_ups.follow_up_service import (
     TemplateNeeded,
     UnusableTemplate,
 )
-from commerce_agent.domain.entities.whatsapp_template import (
+from commerce_agent.domain.entities.channels.template import (
     MarketingNotAccepted,
     TemplateCategory,
     TemplateStatus,
     WhatsAppTemplate,
 )
-from commerce_agent.domain.value_objects.contact import QuietHours
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from tests.support import rows

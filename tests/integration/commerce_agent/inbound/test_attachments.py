@@ -7,7 +7,7 @@ import pytest
 
 from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

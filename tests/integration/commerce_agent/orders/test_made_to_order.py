@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 
 from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.domain.entities.product_errors import StockNotTracked
+from commerce_agent.domain.entities.catalogue.errors import StockNotTracked
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.orders import NOW, stock
 

@@ -27,11 +27,11 @@ from commerce_agent.domain.entities.order import (
 )
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule, TooFar
-from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
+from commerce_agent.domain.value_objects.customers.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.errors import DomainError

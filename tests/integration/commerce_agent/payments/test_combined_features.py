@@ -12,7 +12,7 @@ from commerce_agent.application.services.orders.staff_orders import (
 )
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.domain.entities.order import IllegalOrderTransition
-from commerce_agent.domain.entities.order_errors import OrderNotChangeable
+from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import RefundItems
@@ -59,7 +59,9 @@ async def test_changes_that_leave_the_price_keep_the_unique_total(shop):
 
 @pytest.mark.parametrize("end", ["replaced", "expired"])
 async def test_a_total_that_may_still_be_transferred_goes_to_nobody_else(shop, monkeypatch, end):
-    monkeypatch.setattr("commerce_agent.domain.services.payments.max_unique_amount", lambda _: 1)
+    monkeypatch.setattr(
+        "commerce_agent.domain.services.payments.rules.max_unique_amount", lambda _: 1
+    )
     await with_unique_amounts(shop)
     order = await placed(shop, "qris")
     await shop.db.execute("UPDATE orders SET created_at = created_at - interval '4 days'")

@@ -12,7 +12,7 @@ from commerce_agent.application.services.orders.deposits import (
 )
 from commerce_agent.application.services.payments.checkout_page import payment_page
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
-from commerce_agent.domain.entities.order_errors import RestUnpaid
+from commerce_agent.domain.entities.orders.errors import RestUnpaid
 from commerce_agent.domain.services.customer_texts.orders import order_text, recap_text
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.payments import ManualMethod

@@ -8,7 +8,7 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.application.services.payments.corrections import NothingToReverse
 from commerce_agent.application.services.payments.payment_service import NothingToPay
-from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountTooLow
+from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from shared.kernel.money import CurrencyMismatch
 from tests.support.commerce.payments import TOTAL, record, reverse
 

@@ -16,7 +16,7 @@ from ai_platform.audit.rules import Bounds
 from commerce_agent.application.ports.cash_book import CashBookFilter
 from commerce_agent.application.ports.reports import Metric
 from commerce_agent.application.services.reports.figures import SalesRow
-from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from tests.support.commerce.payment_methods import shop as shop

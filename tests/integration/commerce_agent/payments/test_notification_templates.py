@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.domain.entities.whatsapp_template import (
+from commerce_agent.domain.entities.channels.template import (
     TemplateCategory,
     TemplateStatus,
     WhatsAppTemplate,

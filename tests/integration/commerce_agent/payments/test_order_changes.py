@@ -9,7 +9,7 @@ from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.services.orders.changes import PaymentStillOpen
 from commerce_agent.application.services.orders.items import Shortfall
 from commerce_agent.domain.entities.order import RecapOutdated
-from commerce_agent.domain.entities.order_errors import OrderNotChangeable
+from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from shared.kernel.cart import Cart, CartItem
 from tests.support.commerce.payments import PRICE, changed
 

@@ -13,7 +13,7 @@ from commerce_agent.application.services.payments.payment_account_service import
     PaymentAccountConnection,
     PaymentAccountService,
 )
-from commerce_agent.domain.entities.payment_account import (
+from commerce_agent.domain.entities.payments.account import (
     BadPaymentAccount,
     PaymentAccount,
     PaymentAccountNameTaken,

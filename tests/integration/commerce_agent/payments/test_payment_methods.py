@@ -8,7 +8,7 @@ import pytest
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.domain.entities.order import IllegalOrderTransition, RecapOutdated
-from commerce_agent.domain.entities.payment_proof import NoProofWaiting
+from commerce_agent.domain.entities.payments.proof import NoProofWaiting
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.clock import utc_now
 from tests.support.commerce.payment_methods import passes, placed, prove, shown
@@ -42,7 +42,9 @@ async def test_a_method_that_is_switched_off_after_the_recap_needs_a_new_one(sho
 
 
 async def test_unique_amounts_differ_under_concurrent_orders(shop, monkeypatch):
-    monkeypatch.setattr("commerce_agent.domain.services.payments.max_unique_amount", lambda _: 6)
+    monkeypatch.setattr(
+        "commerce_agent.domain.services.payments.rules.max_unique_amount", lambda _: 6
+    )
     await offer_every_method(shop.orders.uow, shop.tenant_id, unique_amount=True)
     customers = CustomerService(shop.orders.uow, utc_now)
     buyers = [await customers.create(shop.tenant_id, name=f"C{n}") for n in range(6)]
@@ -55,7 +57,9 @@ async def test_unique_amounts_differ_under_concurrent_orders(shop, monkeypatch):
 
 
 async def test_a_total_that_was_taken_since_the_recap_is_not_confirmed(shop, monkeypatch):
-    monkeypatch.setattr("commerce_agent.domain.services.payments.max_unique_amount", lambda _: 1)
+    monkeypatch.setattr(
+        "commerce_agent.domain.services.payments.rules.max_unique_amount", lambda _: 1
+    )
     await offer_every_method(shop.orders.uow, shop.tenant_id, unique_amount=True)
     old = await shown(shop, "qris")
     await shop.db.execute("UPDATE orders SET created_at = created_at - interval '4 days'")

@@ -3,7 +3,7 @@
 import pytest
 
 from commerce_agent.application.services.orders.changes import OrderChanges
-from commerce_agent.domain.services.receipt_shares import AmountTooLow
+from commerce_agent.domain.services.payments.receipt_shares import AmountTooLow
 from shared.kernel.errors import Conflict
 from shared.kernel.money import Money
 from tests.support.commerce.payment_methods import passes, placed, prove

@@ -11,7 +11,11 @@ from commerce_agent.application.services.payments.corrections import CannotCorre
 from commerce_agent.application.services.payments.manual_payments import CannotApply, CannotWaive
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountTooLow, BadFee
+from commerce_agent.domain.services.payments.receipt_shares import (
+    AmountTooHigh,
+    AmountTooLow,
+    BadFee,
+)
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries

@@ -7,14 +7,14 @@ from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
 from commerce_agent.application.services.payments.manual_payments import CannotApply
 from commerce_agent.application.services.payments.refunds import RefundRequest
-from commerce_agent.domain.entities.order_errors import OrderNotChangeable
 from commerce_agent.domain.entities.order_return import (
     IllegalReturnTransition,
     NotReturnable,
     ReturnAmounts,
     ReturnUnpaid,
 )
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import (
     BadRefundItems,

@@ -8,8 +8,8 @@ from commerce_agent.application.services.payments.delayed_instructions import De
 from commerce_agent.application.services.payments.refunds import RefundRequest
 from commerce_agent.application.tasks import INSTRUCTIONS_TASK
 from commerce_agent.domain.entities.order_return import NotReturnable
-from commerce_agent.domain.services.order_corrections import OrderNotCorrectable
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.services.orders.corrections import OrderNotCorrectable
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Discount, StaffDiscount
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier

@@ -8,19 +8,19 @@ import pytest
 from commerce_agent.application.ports.reports import Metric
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.reports.figures import ChargesRow, SalesRow
-from commerce_agent.domain.entities.customer import CustomerBusy
-from commerce_agent.domain.entities.whatsapp_template import (
+from commerce_agent.domain.entities.channels.template import (
     TemplateCategory,
     TemplateStatus,
     WhatsAppTemplate,
 )
+from commerce_agent.domain.entities.customer import CustomerBusy
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     STANDARD_TEMPLATES,
     NotificationKind,
 )
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.period import Period
 from commerce_agent.domain.value_objects.pricing import Discount, Percent, StaffDiscount, TaxRule
+from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from shared.kernel.clock import utc_now

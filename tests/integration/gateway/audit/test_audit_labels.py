@@ -12,7 +12,7 @@ import pytest
 from commerce_agent.domain.entities.tenant import ShopProfile
 from commerce_agent.domain.services.delivery.rules import Area, Zone
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.infrastructure.persistence.tenants import repository, settings
 from gateway.infrastructure.persistence import audit_log
 from gateway.interface.console.audit_log.changes import _CONTAINERS, change_lines

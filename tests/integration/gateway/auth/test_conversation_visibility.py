@@ -11,7 +11,7 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
 from gateway.application.ports.event_stream import StreamCursor
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from shared.kernel.ids import new_id

@@ -9,7 +9,7 @@ from typing import Any
 import httpx2
 import pytest
 
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import ROLE_SCOPES
 from shared.kernel.ids import new_id

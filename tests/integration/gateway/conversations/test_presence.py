@@ -10,7 +10,7 @@ import httpx2
 import pytest
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
 from gateway.application.ports.event_stream import StreamCursor
 from gateway.application.services.conversations.live_stream import LiveStream, TransientEvent
 from gateway.application.services.conversations.presence import Presence, PresenceActivity

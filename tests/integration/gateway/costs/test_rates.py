@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from commerce_agent.domain.value_objects.cost_rates import CostRates
+from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
 from shared.kernel.money import Money
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.console import INDONESIAN, field_errors, text_of

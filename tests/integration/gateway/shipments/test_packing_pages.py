@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.gateway.app import a_shop
 from tests.support.gateway.bookings import biteship as biteship

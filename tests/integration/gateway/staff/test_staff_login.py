@@ -9,7 +9,7 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.domain.entities.member import AlreadyMember, BadEmail, LastOwner, Member
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.services.auth.login import StaffLogin, caller_of
 from gateway.application.services.auth.passwords import Passwords

@@ -10,9 +10,9 @@ from py_vapid import Vapid
 
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastDraft, PauseReason
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.conversation import HandOver
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid, OrderProofReceived
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now

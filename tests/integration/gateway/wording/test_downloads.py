@@ -10,9 +10,9 @@ from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.imports import catalogue_writer, customer_writer
 from commerce_agent.application.services.orders import export
 from commerce_agent.application.services.reports import cash_book
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.interface.console.downloads import TranslatedFiles
-from gateway.interface.controllers.crm.report_controller import REPORTS
+from gateway.interface.controllers.crm.reports.report_controller import REPORTS
 from gateway.interface.i18n.translations import catalogue, use_language
 from tests.support.gateway.app import a_key, a_shop
 from tests.support.gateway.console import INDONESIAN, text_of

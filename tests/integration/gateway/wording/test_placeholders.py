@@ -14,7 +14,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     UnknownPlaceholder,
 )
 from commerce_agent.domain.services.text.template_variables import KNOWN_VARIABLES
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.interface.console.settings.notifications import LABELS, editable
 from gateway.interface.formatting.placeholders import STAFF_TEXTS, with_labels, with_names
 from gateway.interface.i18n.translations import use_language

@@ -22,8 +22,8 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Question,
 )
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
+from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.selling import Recap
 from shared.kernel.ids import new_id
 
 AT = datetime(2026, 11, 24, 3, 0, tzinfo=UTC)

@@ -25,7 +25,10 @@ from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentAccountId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentSettings, PaymentStatus
-from commerce_agent.domain.value_objects.service_rules import DEFAULT_SLA_TARGETS, BusinessHours
+from commerce_agent.domain.value_objects.tenants.service_rules import (
+    DEFAULT_SLA_TARGETS,
+    BusinessHours,
+)
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 

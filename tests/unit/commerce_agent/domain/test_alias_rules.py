@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.domain.services.alias_rules import (
+from commerce_agent.domain.services.inbound.alias_rules import (
     addresses_of,
     needs_look_up,
     reply_address,

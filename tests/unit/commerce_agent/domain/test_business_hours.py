@@ -7,7 +7,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from commerce_agent.domain.value_objects.service_rules import BadBusinessHours, BusinessHours, Shift
+from commerce_agent.domain.value_objects.tenants.service_rules import (
+    BadBusinessHours,
+    BusinessHours,
+    Shift,
+)
 
 JAKARTA = ZoneInfo("Asia/Jakarta")
 OFFICE = (Shift.read("09:00", "12:00"), Shift.read("13:00", "17:00"))

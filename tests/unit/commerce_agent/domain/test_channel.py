@@ -5,14 +5,19 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.domain.entities.channel import BadChannel, Channel, ChannelKind, ChannelState
+from commerce_agent.domain.entities.channels.channel import (
+    BadChannel,
+    Channel,
+    ChannelKind,
+    ChannelState,
+)
 from commerce_agent.domain.events.tenant_events import (
     ChannelAdded,
     ChannelSecretRotated,
     ChannelStateChanged,
     ChannelUpdated,
 )
-from commerce_agent.domain.value_objects.phone import Phone
+from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ChannelId, TenantId, new_id

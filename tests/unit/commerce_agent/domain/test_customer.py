@@ -12,8 +12,8 @@ from commerce_agent.domain.events.customer_events import (
     CustomerOptedOut,
     CustomerUpdated,
 )
-from commerce_agent.domain.value_objects.locale import UnknownLanguage
-from commerce_agent.domain.value_objects.phone import BadPhone, Phone
+from commerce_agent.domain.value_objects.customers.phone import BadPhone, Phone
+from commerce_agent.domain.value_objects.tenants.locale import UnknownLanguage
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId, new_id

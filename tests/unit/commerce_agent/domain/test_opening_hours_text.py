@@ -7,7 +7,11 @@ import pytest
 
 from commerce_agent.domain.services.customer_texts.hours import describe_hours
 from commerce_agent.domain.services.intents.staff_request import hand_over_reason
-from commerce_agent.domain.value_objects.service_rules import BusinessHours, openings_of, week_of
+from commerce_agent.domain.value_objects.tenants.service_rules import (
+    BusinessHours,
+    openings_of,
+    week_of,
+)
 
 DAY, NIGHT, ALL_DAY = [(time(8), time(17))], [(time(18), time(2))], [(time(), time())]
 SPLIT = [(time(8), time(12)), (time(13), time(21, 30))]

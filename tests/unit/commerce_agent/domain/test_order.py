@@ -36,7 +36,7 @@ from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.order_status import TRANSITIONS, OrderStatus
-from commerce_agent.domain.value_objects.selling import Recap
+from commerce_agent.domain.value_objects.orders.selling import Recap
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import new_id
 from shared.kernel.money import CurrencyMismatch, Money

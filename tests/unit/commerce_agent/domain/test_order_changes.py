@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.domain.entities.order_errors import OrderNotChangeable
+from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.services.customer_texts.payments import receipt_of
-from commerce_agent.domain.services.order_changes import is_change_void, start_change
+from commerce_agent.domain.services.orders.changes import is_change_void, start_change
 from commerce_agent.domain.services.pricing import Charge, ChargeKind, sum_of
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.pricing import (

@@ -5,16 +5,16 @@ from dataclasses import replace
 import pytest
 
 from commerce_agent.domain.entities.order import BadQuantity
-from commerce_agent.domain.entities.order_errors import LineAmbiguous
-from commerce_agent.domain.services.customer_texts.orders import basket_text
-from commerce_agent.domain.services.option_choice import (
+from commerce_agent.domain.entities.orders.errors import LineAmbiguous
+from commerce_agent.domain.services.catalogue.option_choice import (
     OptionRequest,
     OptionRequired,
     TooManyOptions,
     UnknownOption,
     choose_options,
 )
-from commerce_agent.domain.value_objects.options import (
+from commerce_agent.domain.services.customer_texts.orders import basket_text
+from commerce_agent.domain.value_objects.catalogue.options import (
     BadOptionGroup,
     OptionChoice,
     OptionNameRepeated,

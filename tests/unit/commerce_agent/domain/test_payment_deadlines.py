@@ -7,9 +7,9 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.payment_deadlines import payment_deadline
-from commerce_agent.domain.value_objects.contact import QuietHours
-from commerce_agent.domain.value_objects.service_rules import week_of
+from commerce_agent.domain.services.payments.deadlines import payment_deadline
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
+from commerce_agent.domain.value_objects.tenants.service_rules import week_of
 from shared.kernel.ids import new_id
 
 pytestmark = pytest.mark.usefixtures("shop_nights")

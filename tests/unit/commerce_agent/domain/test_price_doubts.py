@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.domain.services.price_warnings import PriceWarning, price_warning
+from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
 from shared.kernel.money import Money
 
 

@@ -6,24 +6,24 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from commerce_agent.domain.entities.order_line import canonical_line, with_price
-from commerce_agent.domain.entities.price_list import CustomerPrices
+from commerce_agent.domain.entities.catalogue.price_list import CustomerPrices
+from commerce_agent.domain.entities.orders.line import canonical_line, with_price
+from commerce_agent.domain.services.catalogue.line_prices import LowerPrices
 from commerce_agent.domain.services.customer_texts.orders import placed_text, recap_text
 from commerce_agent.domain.services.delivery.schedule import TimeNotAvailable, check_time
-from commerce_agent.domain.services.deposits import deposit_for
-from commerce_agent.domain.services.line_prices import LowerPrices
-from commerce_agent.domain.services.order_changes import start_change
-from commerce_agent.domain.services.order_terms import ready_day
+from commerce_agent.domain.services.orders.changes import start_change
+from commerce_agent.domain.services.orders.terms import ready_day
+from commerce_agent.domain.services.payments.deposits import deposit_for
 from commerce_agent.domain.services.pricing import PriceTerms
 from commerce_agent.domain.services.reply_check.check import check_reply
+from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
-from commerce_agent.domain.value_objects.options import ChosenOption
+from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Percent
-from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
-from commerce_agent.domain.value_objects.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
-from commerce_agent.domain.value_objects.service_rules import BusinessHours, week_of
+from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours, week_of
 from shared.kernel.money import Money
 from tests.support.commerce.entities import AT, HOLD, RULE, a_draft, a_product
 

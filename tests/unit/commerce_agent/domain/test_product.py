@@ -6,14 +6,14 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.domain.entities.product import MAX_VARIANTS, Product, ProductDraft
-from commerce_agent.domain.entities.product_errors import (
+from commerce_agent.domain.entities.catalogue.errors import (
     BadProduct,
     SkuTaken,
     StockBelowReserved,
     VariantNotFound,
 )
-from commerce_agent.domain.entities.variant import MAX_PRICE, MAX_STOCK, VariantDraft
+from commerce_agent.domain.entities.catalogue.variant import MAX_PRICE, MAX_STOCK, VariantDraft
+from commerce_agent.domain.entities.product import MAX_VARIANTS, Product, ProductDraft
 from commerce_agent.domain.events.product_events import (
     PriceChanged,
     ProductCreated,

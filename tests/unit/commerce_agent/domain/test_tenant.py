@@ -19,8 +19,12 @@ from commerce_agent.domain.events.tenant_events import (
     TenantSuspended,
     TenantUpdated,
 )
-from commerce_agent.domain.value_objects.locale import Language, UnknownCurrency, UnknownLanguage
-from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.domain.value_objects.orders.selling import SellingRules
+from commerce_agent.domain.value_objects.tenants.locale import (
+    Language,
+    UnknownCurrency,
+    UnknownLanguage,
+)
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId, new_id

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from commerce_agent.application.services.payments.checkout_page import payment_page
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.order_line import ChosenOption, OrderLine
+from commerce_agent.domain.entities.orders.line import ChosenOption, OrderLine
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.orders import recap_text
 from commerce_agent.domain.services.pricing import ChargeKind, PriceTerms, ShippingRule, sum_of

@@ -2,14 +2,18 @@
 
 import pytest
 
-from commerce_agent.domain.value_objects.locale import (
+from commerce_agent.domain.value_objects.customers.phone import (
+    BadPhone,
+    parse_phone,
+    phone_search_digits,
+)
+from commerce_agent.domain.value_objects.tenants.locale import (
     Language,
     UnknownCurrency,
     UnknownLanguage,
     currency,
     minor_digits,
 )
-from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone, phone_search_digits
 from commerce_agent.domain.value_objects.text import (
     BadText,
     line,

@@ -1,7 +1,7 @@
 """The variants that the catalogue tools show."""
 
 from commerce_agent.application.ports.turns.shop_agent import DraftRejectedStep
-from commerce_agent.domain.value_objects.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from shared.media.shop import DEMO_FOLDER
 from tests.support.commerce.agent_shop import AgentShop, MemoryCatalogue, a_product, a_variant
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says

@@ -7,7 +7,7 @@ from itertools import repeat
 import httpx2
 import pytest
 
-from llm_worker.infrastructure.llm.bounded_transport import (
+from llm_worker.infrastructure.llm.providers.bounded_transport import (
     MAX_DOCUMENT_BYTES,
     MAX_DOCUMENT_PARTS,
     MAX_ERROR_BYTES,

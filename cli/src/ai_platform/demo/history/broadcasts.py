@@ -13,7 +13,7 @@ from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.broadcasts.texts import recipient_values, render_text
 from commerce_agent.domain.value_objects.audience import Audience
-from commerce_agent.domain.value_objects.contact import ConsentSource, MarketingConsent
+from commerce_agent.domain.value_objects.customers.contact import ConsentSource, MarketingConsent
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcast_recipients
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

@@ -11,8 +11,8 @@ from typing import Any, Final
 
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.phone import Phone
 from shared.kernel.ids import TenantId
 
 STAFF: Final = "Rina"

@@ -24,7 +24,7 @@ from commerce_agent.domain.entities.quick_reply import QuickReply, ReplyDraft
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
 from commerce_agent.domain.entities.ticket_template import TemplateDraft, TicketTemplate
-from commerce_agent.domain.services.payments import PaymentIssue
+from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus

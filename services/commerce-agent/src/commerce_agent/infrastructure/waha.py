@@ -20,7 +20,7 @@ from commerce_agent.application.ports.channels import (
     SessionState,
 )
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
-from commerce_agent.domain.entities.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
 from shared.channels.json_fields import dig
 from shared.persistence.database import Database

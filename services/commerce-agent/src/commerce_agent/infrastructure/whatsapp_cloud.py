@@ -11,13 +11,13 @@ from typing import Any, Final
 from commerce_agent.application.ports.channels import FileGone, FileReference, NumberCheck
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.application.services.inbound.attachments import MAX_ATTACHMENT_BYTES
-from commerce_agent.domain.entities.channel import Channel
-from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.entities.whatsapp_template import (
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.template import (
     TemplateCategory,
     TemplateStatus,
     WhatsAppTemplate,
 )
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
 from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from commerce_agent.infrastructure.payment.wire import read_nested, read_text

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from commerce_agent.application.ports.payments.accounts import webhook_path
-from commerce_agent.domain.entities.payment_account import PaymentAccount
+from commerce_agent.domain.entities.payments.account import PaymentAccount
 from gateway.application.ports.simulated_phone import SimulatedShop
 from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import ChannelId, TenantId

@@ -85,7 +85,7 @@ from commerce_agent.application.services.whatsapp_templates import (
     WhatsAppTemplateService,
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
 from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerTimeline

@@ -31,8 +31,8 @@ from commerce_agent.application.services.whatsapp_templates import (
     ChatTemplates,
     WhatsAppTemplateService,
 )
-from commerce_agent.domain.entities.channel import Channel
-from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries

@@ -15,7 +15,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     validate_notification_template,
 )
 from commerce_agent.domain.services.intents.keywords import is_opt_in_keyword
-from commerce_agent.domain.value_objects.contact import BadVipRule, QuietHours, VipRule
+from commerce_agent.domain.value_objects.customers.contact import BadVipRule, QuietHours, VipRule
 from commerce_agent.domain.value_objects.text import BadText
 from llm_worker.domain.services.template_renderer import InvalidTemplate
 

@@ -11,7 +11,7 @@ from commerce_agent.domain.services.delivery.schedule import (
     opening_hours,
     read_time,
 )
-from commerce_agent.domain.value_objects.service_rules import BusinessHours
+from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours
 
 JAKARTA = ZoneInfo("Asia/Jakarta")
 HOURS = opening_hours(BusinessHours(zone=JAKARTA), "08.00–21.00")

@@ -3,7 +3,7 @@
 import pytest
 
 from commerce_agent.domain.services.intents.stop_request import parse_stop_request
-from commerce_agent.domain.value_objects.contact import StopRequest, StopScope
+from commerce_agent.domain.value_objects.customers.contact import StopRequest, StopScope
 
 
 def phrases(text):

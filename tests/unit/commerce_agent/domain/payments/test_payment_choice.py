@@ -6,7 +6,7 @@ import pytest
 
 from commerce_agent.domain.services.delivery.rules import Area
 from commerce_agent.domain.services.intents.payment_words import names_other_method, resolve_method
-from commerce_agent.domain.services.payments import (
+from commerce_agent.domain.services.payments.rules import (
     PaymentChoices,
     PaymentMethodUnavailable,
     unique_amount,

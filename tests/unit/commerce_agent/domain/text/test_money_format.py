@@ -3,7 +3,7 @@
 import pytest
 
 from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.locale import Language, UnknownLanguage
+from commerce_agent.domain.value_objects.tenants.locale import Language, UnknownLanguage
 from shared.kernel.money import Money
 
 

@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from commerce_agent.domain.services.sla import SlaClock
-from commerce_agent.domain.value_objects.service_rules import BusinessHours, Shift
+from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours, Shift
 
 HOUR = timedelta(hours=1)
 NINE = datetime(2026, 3, 2, 9, tzinfo=UTC)

@@ -11,8 +11,11 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.untrusted import neutralize
-from commerce_agent.domain.value_objects.corrections import RequestedCorrection, RequestStatus
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.corrections import (
+    RequestedCorrection,
+    RequestStatus,
+)
 from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, TurnFacts
 from shared.kernel.money import Money
 

@@ -7,11 +7,11 @@ from typing import Any
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.domain.entities.order import LineNotFound, NotForSale, Order, OrderLine
-from commerce_agent.domain.entities.order_errors import LineAmbiguous
 from commerce_agent.domain.entities.order_return import ReturnReason
+from commerce_agent.domain.entities.orders.errors import LineAmbiguous
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.options import OptionChoice, OptionGroup
 from shared.kernel.errors import Invalid
 
 _LINE_CODE_LENGTH = 6

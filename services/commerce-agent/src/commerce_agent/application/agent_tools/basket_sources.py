@@ -14,10 +14,10 @@ from commerce_agent.application.agent_tools.free_text import is_harmless
 from commerce_agent.application.services.orders.items import FilledBasket, LeftOut
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.order_errors import OrderNotChangeable
+from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.services.customer_texts.orders import left_out_text
-from commerce_agent.domain.services.order_changes import is_changeable
-from commerce_agent.domain.services.order_corrections import is_correctable
+from commerce_agent.domain.services.orders.changes import is_changeable
+from commerce_agent.domain.services.orders.corrections import is_correctable
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import Block
 from commerce_agent.domain.value_objects.text import tidy_line

@@ -20,7 +20,7 @@ from commerce_agent.application.queries.product_queries import ProductQueries, P
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.entities.customer import RecipientOptedOut
-from commerce_agent.domain.value_objects.axes import image_of
+from commerce_agent.domain.value_objects.catalogue.axes import image_of
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.replies import NO_FACTS, ProductFact, TurnFacts
 from shared.kernel.errors import Conflict

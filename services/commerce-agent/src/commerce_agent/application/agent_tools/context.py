@@ -25,7 +25,7 @@ from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.payments import PaymentSettings
 from commerce_agent.domain.value_objects.replies import NO_FACTS, Block, Fact, Question, TurnFacts
-from commerce_agent.domain.value_objects.service_rules import BusinessHours
+from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours
 from shared.kernel.ids import ConversationId, TenantId
 
 T = TypeVar("T")

@@ -6,7 +6,7 @@ from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.handles import UnknownOrder
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.order_changes import is_change_void
+from commerce_agent.domain.services.orders.changes import is_change_void
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import NotFound
 

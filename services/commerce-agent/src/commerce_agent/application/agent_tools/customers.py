@@ -8,7 +8,7 @@ from commerce_agent.application.services.customers.customer_service import Custo
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.intents.keywords import stop_confirmation_text
 from commerce_agent.domain.services.intents.stop_request import parse_stop_request
-from commerce_agent.domain.value_objects.contact import StopScope
+from commerce_agent.domain.value_objects.customers.contact import StopScope
 from commerce_agent.domain.value_objects.replies import Block, TurnFacts
 
 

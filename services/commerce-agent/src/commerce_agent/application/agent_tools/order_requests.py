@@ -33,14 +33,14 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import MAX_PHOTOS, Return
 from commerce_agent.domain.services.customer_texts import order_requests as texts
-from commerce_agent.domain.services.order_changes import is_changeable
-from commerce_agent.domain.services.order_corrections import is_correctable
+from commerce_agent.domain.services.orders.changes import is_changeable
+from commerce_agent.domain.services.orders.corrections import is_correctable
 from commerce_agent.domain.services.returns import returnable
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.services.text.message_text import is_payment_proof
 from commerce_agent.domain.services.text.untrusted import neutralize
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.ids import MessageId
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, Block, TurnFacts
 from shared.kernel import limits
 from shared.kernel.errors import Invalid

@@ -18,7 +18,7 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
-from commerce_agent.domain.entities.order_errors import BelowMinimum
+from commerce_agent.domain.entities.orders.errors import BelowMinimum
 from commerce_agent.domain.services.customer_texts.delivery import last_address_text, time_text
 from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
@@ -32,7 +32,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
 )
 from commerce_agent.domain.services.customer_texts.prices import minimum_text
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
-from commerce_agent.domain.services.deposits import dues_of
+from commerce_agent.domain.services.payments.deposits import dues_of
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of, until_free_shipping
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import ConversationState

@@ -42,12 +42,12 @@ from commerce_agent.domain.entities.order import (
     OrderNotOpen,
     RecapOutdated,
 )
-from commerce_agent.domain.entities.order_errors import BelowMinimum
+from commerce_agent.domain.entities.orders.errors import BelowMinimum
 from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.intents.consent import is_quote
 from commerce_agent.domain.services.intents.order_confirmation import unknown_words
 from commerce_agent.domain.services.intents.payment_words import resolve_method
-from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import Conflict

@@ -40,7 +40,7 @@ from commerce_agent.domain.services.customer_texts.payments import (
     unapplied_money,
 )
 from commerce_agent.domain.services.customer_texts.proofs import proof_text
-from commerce_agent.domain.services.payments import PaymentOffer
+from commerce_agent.domain.services.payments.rules import PaymentOffer
 from commerce_agent.domain.services.pricing import total_before_payment
 from commerce_agent.domain.services.reply_check.links import link_fact
 from commerce_agent.domain.services.text.message_text import describes_file

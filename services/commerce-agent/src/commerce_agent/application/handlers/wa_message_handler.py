@@ -40,10 +40,10 @@ from commerce_agent.application.services.inbound.send_statuses import apply_stat
 from commerce_agent.application.services.inbound.stop_requests import apply_marketing_preference
 from commerce_agent.application.tasks import repair_task, template_sync_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel, ChannelState
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.alias_rules import addresses_of, needs_look_up
-from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_phone
+from commerce_agent.domain.services.inbound.alias_rules import addresses_of, needs_look_up
+from commerce_agent.domain.value_objects.customers.phone import BadPhone, Phone, parse_phone
 from shared.channels.addresses import phone_of
 from shared.channels.events import (
     AckEvent,

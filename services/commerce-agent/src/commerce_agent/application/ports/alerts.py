@@ -8,7 +8,7 @@ from uuid import UUID
 
 from commerce_agent.domain.value_objects.alert import AlertKind, AlertPreferences, PushSubscription
 from commerce_agent.domain.value_objects.ids import CustomerId, UserId
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from shared.kernel.errors import Conflict, Forbidden, NotFound
 from shared.kernel.ids import TenantId
 

@@ -10,7 +10,7 @@ from uuid import UUID
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId
-from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.reports.period import Period
 from shared.kernel.ids import TenantId
 
 

@@ -6,7 +6,7 @@ from enum import StrEnum
 from typing import Final, NamedTuple, Protocol
 
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.reports.period import Period
 from shared.kernel.ids import TenantId
 
 RESPONSE_LIMITS_SECONDS: Final = (60, 300, 3600)

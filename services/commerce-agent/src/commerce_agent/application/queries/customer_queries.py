@@ -8,7 +8,7 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.value_objects.contact import MarketingConsent
+from commerce_agent.domain.value_objects.customers.contact import MarketingConsent
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from commerce_agent.domain.entities.payment_proof import PaymentProof
+from commerce_agent.domain.entities.payments.proof import PaymentProof
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 

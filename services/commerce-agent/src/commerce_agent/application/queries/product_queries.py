@@ -6,11 +6,11 @@ from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.value_objects.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.options import OptionGroup
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.options import OptionGroup
-from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 

@@ -13,7 +13,7 @@ from commerce_agent.domain.value_objects.ids import (
     ReturnId,
     TicketId,
 )
-from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.domain.value_objects.tenants.role import Viewer
 from shared.kernel.ids import TenantId
 
 

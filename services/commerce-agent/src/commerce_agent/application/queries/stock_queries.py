@@ -6,8 +6,8 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
-from commerce_agent.domain.value_objects.stock import MovementKind
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 

@@ -7,7 +7,7 @@ from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.tenant import ShopProfile
-from commerce_agent.domain.value_objects.cost_rates import CostRates
+from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
 from shared.kernel.ids import TenantId
 
 

@@ -6,15 +6,15 @@ from types import EllipsisType
 from typing import Literal
 
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.catalogue.errors import BadProduct, SkuTaken
+from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
 from commerce_agent.domain.entities.product import Product, ProductDraft
-from commerce_agent.domain.entities.product_errors import BadProduct, SkuTaken
-from commerce_agent.domain.entities.variant import Variant, VariantDraft
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.value_objects.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.options import OptionGroup
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.options import OptionGroup
-from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money

@@ -45,7 +45,7 @@ from commerce_agent.domain.services.delivery.routes import (
 )
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.delivery.schedule import check_time, opening_hours
-from commerce_agent.domain.services.payments import for_delivery
+from commerce_agent.domain.services.payments.rules import for_delivery
 from commerce_agent.domain.services.pricing import ChargeKind, PriceTerms, charges, sum_of
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId

@@ -5,14 +5,14 @@ from dataclasses import dataclass, replace
 
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.price_list import (
+from commerce_agent.domain.entities.catalogue.price_list import (
     MAX_PRICE_LISTS,
     BadPriceList,
     CustomerPrices,
     PriceList,
     PriceListNotFound,
 )
-from commerce_agent.domain.entities.variant import validate_price
+from commerce_agent.domain.entities.catalogue.variant import validate_price
 from commerce_agent.domain.repositories.price_list_repository import PriceListOverview, SinglePrice
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, VariantId

@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 from uuid import UUID
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.product_errors import VariantNotFound
-from commerce_agent.domain.entities.variant import validate_stock
-from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
+from commerce_agent.domain.entities.catalogue.errors import VariantNotFound
+from commerce_agent.domain.entities.catalogue.variant import validate_stock
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.clock import Clock

@@ -11,10 +11,10 @@ from commerce_agent.domain.entities.tenant import ShopProfile, Tenant, Tone
 from commerce_agent.domain.repositories.tenant_repository import TenantRegistry
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.pricing import ShippingRule
-from commerce_agent.domain.value_objects.cost_rates import CostRates
+from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.domain.value_objects.pricing import TaxRule
-from commerce_agent.domain.value_objects.selling import SellingRules
-from commerce_agent.domain.value_objects.service_rules import ServiceRules, Shift
+from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
+from commerce_agent.domain.value_objects.tenants.service_rules import ServiceRules, Shift
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId, new_id
 from shared.security.crypto import KeyRing

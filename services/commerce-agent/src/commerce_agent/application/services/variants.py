@@ -6,14 +6,14 @@ from datetime import datetime
 from types import EllipsisType
 
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.catalogue.errors import BadProduct, VariantNotFound
+from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
 from commerce_agent.domain.entities.product import Product, ProductDraft
-from commerce_agent.domain.entities.product_errors import BadProduct, VariantNotFound
-from commerce_agent.domain.entities.variant import Variant, VariantDraft
 from commerce_agent.domain.services.imports.cells import make_sku
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.value_objects.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Detail
 from shared.kernel.ids import TenantId

@@ -22,7 +22,7 @@ from commerce_agent.domain.entities.voucher import (
     parse_code,
 )
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.order_changes import has_lapsed
+from commerce_agent.domain.services.orders.changes import has_lapsed
 from commerce_agent.domain.value_objects.ids import VoucherId
 from shared.kernel.ids import TenantId, new_id
 

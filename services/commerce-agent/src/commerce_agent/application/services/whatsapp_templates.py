@@ -25,11 +25,8 @@ from commerce_agent.application.services.notifications.send import (
 )
 from commerce_agent.application.tasks import template_sync_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel
-from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.order import OrderNotFound
-from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.entities.whatsapp_template import (
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.template import (
     MarketingNotAccepted,
     TemplateCategory,
     TemplateStatus,
@@ -37,6 +34,9 @@ from commerce_agent.domain.entities.whatsapp_template import (
     WhatsAppTemplateExists,
     WhatsAppTemplateNotFound,
 )
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.order import OrderNotFound
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     STANDARD_TEMPLATES,
     NotificationKind,
@@ -44,7 +44,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import OrderId, UserId, WhatsAppTemplateId
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.whatsapp_templates import ServiceWindow, TemplateContent
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId

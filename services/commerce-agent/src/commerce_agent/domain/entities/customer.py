@@ -10,10 +10,14 @@ from commerce_agent.domain.events.customer_events import (
     CustomerOptedOut,
     CustomerUpdated,
 )
-from commerce_agent.domain.value_objects.contact import ConsentSource, MarketingConsent, StopScope
+from commerce_agent.domain.value_objects.customers.contact import (
+    ConsentSource,
+    MarketingConsent,
+    StopScope,
+)
+from commerce_agent.domain.value_objects.customers.phone import Phone, parse_phone
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.phone import Phone, parse_phone
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.text import optional_line, paragraph, tidy_line
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound

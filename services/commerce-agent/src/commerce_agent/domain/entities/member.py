@@ -7,7 +7,7 @@ from typing import Final
 
 from commerce_agent.domain.events.tenant_events import MemberAdded, MemberChanged
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Role, Visibility
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import TypedDict
 
-from commerce_agent.domain.entities.order_errors import (
+from commerce_agent.domain.entities.orders.errors import (
     BadOrder,
     BadQuantity,
     IllegalOrderTransition,
@@ -20,7 +20,7 @@ from commerce_agent.domain.entities.order_errors import (
     RecapOutdated,
     RestUnpaid,
 )
-from commerce_agent.domain.entities.order_line import (
+from commerce_agent.domain.entities.orders.line import (
     OrderLine,
     PriceChange,
     canonical_line,
@@ -28,9 +28,9 @@ from commerce_agent.domain.entities.order_line import (
     price_changes,
     with_price,
 )
-from commerce_agent.domain.entities.payment_proof import NoProofWaiting
+from commerce_agent.domain.entities.orders.write_off import WriteOff, WriteOffKind
+from commerce_agent.domain.entities.payments.proof import NoProofWaiting
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.entities.write_off import WriteOff, WriteOffKind
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
     OrderConfirmed,
@@ -59,8 +59,8 @@ from commerce_agent.domain.events.order_events import (
     OrderTrackingSet,
     OrderWrittenOff,
 )
-from commerce_agent.domain.services.line_prices import NO_LOWER_PRICES, LowerPrices
-from commerce_agent.domain.services.option_choice import OptionRequest
+from commerce_agent.domain.services.catalogue.line_prices import NO_LOWER_PRICES, LowerPrices
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.pricing import (
     NO_TERMS,
     Bill,
@@ -72,21 +72,21 @@ from commerce_agent.domain.services.pricing import (
     price,
     total,
 )
-from commerce_agent.domain.value_objects.cancellation import CancellationRequest
-from commerce_agent.domain.value_objects.corrections import (
+from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.deposits import DepositSettings
+from commerce_agent.domain.value_objects.ids import CustomerId, LineId, OrderId, ReplyId, VariantId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
+from commerce_agent.domain.value_objects.orders.corrections import (
     CorrectionRequest,
     RequestedCorrection,
     RequestStatus,
 )
-from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
-from commerce_agent.domain.value_objects.deposits import DepositSettings
-from commerce_agent.domain.value_objects.ids import CustomerId, LineId, OrderId, ReplyId, VariantId
-from commerce_agent.domain.value_objects.options import ChosenOption
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay, not_before
+from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Adjustments, AppliedVoucher, Refunds
-from commerce_agent.domain.value_objects.ready_day import ReadyDay, not_before
-from commerce_agent.domain.value_objects.selling import Recap
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail

@@ -5,13 +5,13 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from types import EllipsisType
 
-from commerce_agent.domain.entities.product_errors import (
+from commerce_agent.domain.entities.catalogue.errors import (
     BadProduct,
     SkuTaken,
     StockBelowReserved,
     VariantNotFound,
 )
-from commerce_agent.domain.entities.variant import (
+from commerce_agent.domain.entities.catalogue.variant import (
     Variant,
     VariantDraft,
     validate_price,
@@ -28,11 +28,19 @@ from commerce_agent.domain.events.product_events import (
     VariantDeleted,
     VariantUpdated,
 )
-from commerce_agent.domain.value_objects.axes import Axis, axis_positions, fit_axes, validate_axes
+from commerce_agent.domain.value_objects.catalogue.axes import (
+    Axis,
+    axis_positions,
+    fit_axes,
+    validate_axes,
+)
+from commerce_agent.domain.value_objects.catalogue.options import (
+    OptionGroup,
+    validate_option_groups,
+)
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.options import OptionGroup, validate_option_groups
-from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from commerce_agent.domain.value_objects.text import line, lines, optional_line, paragraph
 from shared.kernel import limits
 from shared.kernel.errors import Detail

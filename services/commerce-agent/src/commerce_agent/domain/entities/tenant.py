@@ -20,7 +20,6 @@ from commerce_agent.domain.events.tenant_events import (
 from commerce_agent.domain.services.customer_texts.hours import describe_hours
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.sla import Sla
-from commerce_agent.domain.value_objects.cost_rates import CostRates
 from commerce_agent.domain.value_objects.custom_tool import (
     MAX_TOOLS,
     CustomTool,
@@ -29,14 +28,15 @@ from commerce_agent.domain.value_objects.custom_tool import (
     TooManyTools,
 )
 from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES, FollowUpRules
-from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.locale import currency as read_currency
+from commerce_agent.domain.value_objects.orders.selling import SellingRules, initials
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
 from commerce_agent.domain.value_objects.pricing import TaxRule
+from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
-from commerce_agent.domain.value_objects.role import Right
-from commerce_agent.domain.value_objects.selling import SellingRules, initials
-from commerce_agent.domain.value_objects.service_rules import BusinessHours, ServiceRules
+from commerce_agent.domain.value_objects.tenants.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import currency as read_currency
+from commerce_agent.domain.value_objects.tenants.role import Right
+from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours, ServiceRules
 from commerce_agent.domain.value_objects.text import line, lines, paragraph
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound

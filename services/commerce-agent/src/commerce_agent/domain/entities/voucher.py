@@ -7,7 +7,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Final, NamedTuple
 
-from commerce_agent.domain.entities.order_line import OrderLine
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.value_objects.ids import VoucherId
 from commerce_agent.domain.value_objects.pricing import AppliedVoucher, Discount
 from shared.kernel import limits

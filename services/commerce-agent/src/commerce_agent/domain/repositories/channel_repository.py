@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Protocol
 
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel
 from shared.kernel.ids import ChannelId
 
 

@@ -5,8 +5,8 @@ from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.phone import Phone
 from shared.kernel.ids import ConversationId
 
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Protocol
 
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.payment_account import PaymentAccount
+from commerce_agent.domain.entities.payments.account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 
 

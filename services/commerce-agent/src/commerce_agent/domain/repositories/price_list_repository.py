@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Protocol
 
-from commerce_agent.domain.entities.price_list import CustomerPrices, PriceList
+from commerce_agent.domain.entities.catalogue.price_list import CustomerPrices, PriceList
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, ProductId, VariantId
 from shared.kernel.money import Money
 

@@ -5,8 +5,8 @@ from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.value_objects.catalogue.stock import StockCause
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.stock import StockCause
 
 
 class ProductRepository(Protocol):

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Protocol
 
-from commerce_agent.domain.entities.whatsapp_template import WhatsAppTemplate
+from commerce_agent.domain.entities.channels.template import WhatsAppTemplate
 from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
 from shared.kernel.ids import ChannelId
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Final
 
 from commerce_agent.domain.value_objects.alert import AlertKind
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from shared.channels.attention import Attention
 
 _TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {

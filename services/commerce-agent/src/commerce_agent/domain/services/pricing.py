@@ -8,10 +8,10 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
-from commerce_agent.domain.entities.order_line import OrderLine
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
+from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.pricing import Adjustments, TaxRule, divide_half_up
-from commerce_agent.domain.value_objects.ready_day import ReadyDay
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money
 

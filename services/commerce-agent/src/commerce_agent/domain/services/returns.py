@@ -6,8 +6,6 @@ from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.order_errors import NotForSale
-from commerce_agent.domain.entities.order_line import OrderLine, new_line
 from commerce_agent.domain.entities.order_return import (
     BadReturn,
     Return,
@@ -17,6 +15,8 @@ from commerce_agent.domain.entities.order_return import (
     ReturnUnderWay,
     WantedItem,
 )
+from commerce_agent.domain.entities.orders.errors import NotForSale
+from commerce_agent.domain.entities.orders.line import OrderLine, new_line
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.pricing import (
     MAX_FEE,

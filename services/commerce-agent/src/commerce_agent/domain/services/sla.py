@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from commerce_agent.domain.value_objects.service_rules import BusinessHours, SlaTarget
+from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours, SlaTarget
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 
 _ZERO = timedelta(0)

@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from commerce_agent.domain.value_objects.phone import Phone
+from commerce_agent.domain.value_objects.customers.phone import Phone
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from commerce_agent.domain.value_objects.phone import parse_phone
+from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from commerce_agent.domain.value_objects.text import optional_line, paragraph
 from shared.kernel import limits
 from shared.kernel.errors import Invalid

@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.domain.entities.order_line import OrderLine
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.text import line, optional_line

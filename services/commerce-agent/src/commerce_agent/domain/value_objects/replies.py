@@ -5,7 +5,7 @@ from enum import StrEnum
 
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.selling import Recap
+from commerce_agent.domain.value_objects.orders.selling import Recap
 from shared.channels.choices import Choices
 
 

@@ -13,7 +13,7 @@ from commerce_agent.application.tasks import Alert
 from commerce_agent.domain.services.alert_texts import TEST_MARK, alert_text
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.infrastructure.alerts.contact import NO_CONTACT, NO_CONTACT_ADVICE, find_contact
 from commerce_agent.infrastructure.alerts.web_push import push_request
 from commerce_agent.infrastructure.persistence.alerts.recipients import (

@@ -34,7 +34,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
     Turn,
 )
-from commerce_agent.domain.entities.order_errors import BadQuantity
+from commerce_agent.domain.entities.orders.errors import BadQuantity
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.replies import Question, TurnFacts

@@ -13,7 +13,7 @@ from commerce_agent.application.ports.payments.stores import SandboxPayments
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
-from commerce_agent.domain.entities.payment_account import PaymentAccount
+from commerce_agent.domain.entities.payments.account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.payment.default_gateway import PaymentClient, with_defaults

@@ -25,8 +25,8 @@ from commerce_agent.application.ports.payments.stores import (
     SandboxState,
 )
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.locale import minor_digits
 from commerce_agent.domain.value_objects.payments import PaymentCode
+from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from commerce_agent.infrastructure.payment.midtrans_wire import (
     JAKARTA,
     TIME,

@@ -6,7 +6,11 @@ from decimal import Decimal
 from typing import Any
 
 from commerce_agent.application.ports.payments.gateway import ProviderRefused
-from commerce_agent.domain.value_objects.locale import UnknownCurrency, currency, minor_digits
+from commerce_agent.domain.value_objects.tenants.locale import (
+    UnknownCurrency,
+    currency,
+    minor_digits,
+)
 from shared.kernel.money import Money
 
 _REFERENCE = re.compile(r"[A-Za-z0-9-]{1,50}")

@@ -23,13 +23,13 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import insert as upsert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.domain.entities.price_list import (
+from commerce_agent.domain.entities.catalogue.errors import VariantNotFound
+from commerce_agent.domain.entities.catalogue.price_list import (
     CustomerPrices,
     PriceList,
     PriceListNameTaken,
     PriceListNotFound,
 )
-from commerce_agent.domain.entities.product_errors import VariantNotFound
 from commerce_agent.domain.repositories.price_list_repository import PriceListOverview, SinglePrice
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, VariantId
 from commerce_agent.domain.value_objects.pricing import Percent

@@ -17,7 +17,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.domain.entities.whatsapp_template import (
+from commerce_agent.domain.entities.channels.template import (
     TemplateCategory,
     TemplateStatus,
     WhatsAppTemplate,

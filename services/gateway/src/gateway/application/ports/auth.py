@@ -7,8 +7,8 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.role import Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.locale import Language
+from commerce_agent.domain.value_objects.tenants.role import Right, Role, Visibility
 from gateway.domain.entities.api_key import Scope
 from shared.kernel.ids import TenantId
 

@@ -10,8 +10,8 @@ from commerce_agent.application.services.channels.channel_service import Channel
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
-from commerce_agent.domain.entities.channel import Channel, ChannelKind, ChannelNameTaken
-from commerce_agent.domain.entities.payment_account import PaymentAccount, PaymentAccountNameTaken
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind, ChannelNameTaken
+from commerce_agent.domain.entities.payments.account import PaymentAccount, PaymentAccountNameTaken
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from shared.kernel.ids import TenantId
 

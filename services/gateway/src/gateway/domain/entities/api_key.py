@@ -7,8 +7,8 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Right as Right
-from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.domain.value_objects.tenants.role import Right as Right
+from commerce_agent.domain.value_objects.tenants.role import Viewer
 from shared.kernel.errors import Detail, Forbidden, Invalid
 from shared.kernel.ids import TenantId
 

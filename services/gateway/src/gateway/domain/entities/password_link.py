@@ -11,7 +11,7 @@ from uuid import UUID
 
 from babel.dates import format_timedelta
 
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.ids import TenantId
 

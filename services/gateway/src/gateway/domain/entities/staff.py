@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from gateway.domain.entities.api_key import Scope
 from shared.kernel import limits
 from shared.kernel.errors import Forbidden, Invalid, TooMany, Unauthorized

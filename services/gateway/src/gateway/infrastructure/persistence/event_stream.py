@@ -10,7 +10,7 @@ from uuid import UUID
 
 from sqlalchemy import Uuid, literal_column, select, text
 
-from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from gateway.application.ports.event_stream import StreamCursor, StreamEvent

@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlalchemy import text
 
-from commerce_agent.domain.entities.channel import PLAYGROUND_SESSION, Channel
+from commerce_agent.domain.entities.channels.channel import PLAYGROUND_SESSION, Channel
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.delivery.routes import chosen_charge

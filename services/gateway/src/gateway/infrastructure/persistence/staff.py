@@ -11,8 +11,8 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.role import Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.locale import Language
+from commerce_agent.domain.value_objects.tenants.role import Right, Role, Visibility
 from gateway.application.ports.auth import Account, Membership, Session
 from gateway.domain.entities.second_factor import TwoFactorIsOff
 from gateway.infrastructure.persistence.login_throttle import SqlLoginThrottle

@@ -13,7 +13,7 @@ from commerce_agent.application.services.payments.payment_account_service import
     PaymentAccountSecrets,
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.payment_account import PaymentAccount
+from commerce_agent.domain.entities.payments.account import PaymentAccount
 from commerce_agent.domain.entities.tenant import TenantNotFound
 from commerce_agent.infrastructure.payment.payment_gateways import PaymentProviders
 from gateway.application.ports.webhooks import Endpoint, PaymentEndpoint

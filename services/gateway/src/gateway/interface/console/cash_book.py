@@ -9,12 +9,12 @@ from fastapi import Response
 from commerce_agent.application.ports.cash_book import CashBookFilter, CashEntryKind
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.reports.cash_book import CashBook, CashTotals
-from commerce_agent.domain.value_objects.period import BadPeriod, Period
+from commerce_agent.domain.value_objects.reports.period import BadPeriod, Period
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.downloads import TranslatedFiles
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
-from gateway.interface.controllers.crm.cash_book_controller import (
+from gateway.interface.controllers.crm.reports.cash_book_controller import (
     download_booked_orders,
     download_cash_book,
     sees_own_entries_only,

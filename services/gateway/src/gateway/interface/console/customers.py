@@ -8,8 +8,8 @@ from fastapi import Form, Response
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken
+from commerce_agent.domain.value_objects.customers.phone import BadPhone, parse_phone
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles

@@ -13,7 +13,7 @@ from fastapi import Query
 from pydantic import BaseModel, ConfigDict
 from starlette.responses import JSONResponse, Response
 
-from commerce_agent.domain.entities.variant import MAX_STOCK
+from commerce_agent.domain.entities.catalogue.variant import MAX_STOCK
 from commerce_agent.domain.services.imports.cells import read_money
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _

@@ -12,7 +12,7 @@ from commerce_agent.application.services.imports.options import IGNORE, ListKind
 from commerce_agent.application.services.imports.report import FileWarning, RowError
 from commerce_agent.domain.services.imports.cells import read_json_object
 from commerce_agent.domain.services.imports.changes import SkipReason
-from commerce_agent.domain.value_objects.locale import minor_digits
+from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from gateway.interface.formatting.values import money
 from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import N_, _

@@ -3,7 +3,7 @@
 from fastapi import APIRouter
 from starlette.responses import FileResponse, Response
 
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.translations import use_language
 from gateway.interface.pages import POLICY, STATIC, page

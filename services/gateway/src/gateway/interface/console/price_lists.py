@@ -8,7 +8,7 @@ from pydantic import Field
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.price_lists import PriceListService
-from commerce_agent.domain.entities.price_list import BadPriceList, PriceListNameTaken
+from commerce_agent.domain.entities.catalogue.price_list import BadPriceList, PriceListNameTaken
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, ProductId, VariantId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service

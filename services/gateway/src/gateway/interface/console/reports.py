@@ -8,13 +8,13 @@ from fastapi import Query, Response
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.reports.report_service import Reports
-from commerce_agent.domain.value_objects.period import BadPeriod, Interval, Period
+from commerce_agent.domain.value_objects.reports.period import BadPeriod, Interval, Period
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
-from gateway.interface.controllers.crm.report_controller import REPORTS, download
+from gateway.interface.controllers.crm.reports.report_controller import REPORTS, download
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import N_

@@ -7,7 +7,7 @@ from fastapi import Response
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.console.guide_contents import guide_pages

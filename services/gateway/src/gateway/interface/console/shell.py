@@ -4,7 +4,7 @@ from typing import Annotated
 
 from fastapi import Form, Response
 
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.interface.console.forms import FormModel, done
 from gateway.interface.console.navigation import SETTINGS_PAGES, visible_pages
 from gateway.interface.console.routing import console_router

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from commerce_agent.application.queries.channel_queries import ChannelRow
-from commerce_agent.domain.entities.channel import ChannelState
+from commerce_agent.domain.entities.channels.channel import ChannelState
 from gateway.application.ports.setup import DemoParts
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.wiring.container import Container

@@ -17,7 +17,7 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
-from gateway.interface.schemas.models import (
+from gateway.interface.schemas.llm.models import (
     AgentConfigBody,
     AgentConfigResponse,
     NewName,

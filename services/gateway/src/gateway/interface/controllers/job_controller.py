@@ -30,7 +30,7 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute, PreviousResponse
 from gateway.interface.http.disconnect import while_connected
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, require_digits
-from gateway.interface.schemas.jobs import (
+from gateway.interface.schemas.llm.jobs import (
     AttemptResponse,
     BatchAccepted,
     BatchCreate,

@@ -8,7 +8,7 @@ from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.crm.dependencies import CallerTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.models import BudgetBody, BudgetResponse
+from gateway.interface.schemas.llm.models import BudgetBody, BudgetResponse
 from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/llm-budget", tags=["models"], route_class=ApiRoute)

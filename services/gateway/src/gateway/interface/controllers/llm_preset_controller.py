@@ -6,7 +6,7 @@ from gateway.crm.dependencies import CallerTenantOrPlatform
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import PageOf
-from gateway.interface.schemas.models import PresetResponse
+from gateway.interface.schemas.llm.models import PresetResponse
 from llm_worker.domain.value_objects.preset import Preset
 
 router = APIRouter(prefix="/v1/llm-presets", tags=["models"], route_class=ApiRoute)

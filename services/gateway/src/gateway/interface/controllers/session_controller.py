@@ -10,8 +10,8 @@ from gateway.interface.http.api_route import bearer
 from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.console_session import client_address_of, may_sign_in
 from gateway.interface.http.route_access import PUBLIC
-from gateway.interface.schemas.members import PasswordLinkRedemption, PasswordResetRequest
-from gateway.interface.schemas.sessions import (
+from gateway.interface.schemas.team.members import PasswordLinkRedemption, PasswordResetRequest
+from gateway.interface.schemas.team.sessions import (
     LanguageChange,
     NewSessionResponse,
     PasswordChange,

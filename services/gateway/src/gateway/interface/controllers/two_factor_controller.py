@@ -14,7 +14,7 @@ from gateway.interface.controllers.session_controller import get_session
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import bearer
 from gateway.interface.http.console_session import client_address_of, may_sign_in
-from gateway.interface.schemas.sessions import (
+from gateway.interface.schemas.team.sessions import (
     EnrolmentResponse,
     PasswordAndCode,
     RecoveryCodesResponse,

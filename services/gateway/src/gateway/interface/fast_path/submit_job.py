@@ -19,7 +19,7 @@ from gateway.interface.controllers.job_controller import (
 )
 from gateway.interface.fast_path.protocol import FastPathReply
 from gateway.interface.http.context import SAFE_HEADERS, record_request, resolve_request_id
-from gateway.interface.schemas.jobs import JobCreate, JobResponse
+from gateway.interface.schemas.llm.jobs import JobCreate, JobResponse
 from gateway.wiring.container import Container
 from shared.observability.logging import REQUEST_ID
 

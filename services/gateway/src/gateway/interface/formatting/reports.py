@@ -10,8 +10,8 @@ from babel.numbers import format_currency, format_decimal, format_percent
 from commerce_agent.application.services.reports.costs import EstimatedCost
 from commerce_agent.application.services.reports.figures import Amount, Dollars
 from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.locale import minor_digits
-from commerce_agent.domain.value_objects.period import Interval
+from commerce_agent.domain.value_objects.reports.period import Interval
+from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from gateway.interface.formatting.chat import hand_over_lines
 from gateway.interface.i18n.translations import _, current_language
 from shared.kernel.money import Money

@@ -13,7 +13,7 @@ from typing import Final, TypeAlias
 
 from babel.messages.pofile import read_po
 
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 
 LOCALES: Final = Path(__file__).parents[1] / "locales"
 SCRIPT_CONTEXT: Final = "script"

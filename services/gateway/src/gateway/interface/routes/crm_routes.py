@@ -1,32 +1,25 @@
 """The routers of the authenticated ``/v1/crm`` routes."""
 
 from gateway.interface.controllers.crm import (
-    breaker_controller,
     broadcast_controller,
-    cash_book_controller,
-    channel_controller,
-    correction_controller,
     custom_tool_controller,
     customer_controller,
-    dead_letter_controller,
     follow_up_controller,
     import_controller,
     knowledge_controller,
     label_controller,
-    notification_controller,
     order_controller,
-    price_list_controller,
     product_controller,
     quick_reply_controller,
-    reply_check_controller,
-    report_controller,
     return_controller,
-    setup_controller,
-    stock_controller,
     storefront_controller,
     tenant_controller,
     voucher_controller,
     webhook_endpoint_controller,
+)
+from gateway.interface.controllers.crm.catalogue import price_list_controller, stock_controller
+from gateway.interface.controllers.crm.channels import (
+    channel_controller,
     whatsapp_template_controller,
 )
 from gateway.interface.controllers.crm.conversations import (
@@ -36,6 +29,8 @@ from gateway.interface.controllers.crm.conversations import (
     participant_controller,
 )
 from gateway.interface.controllers.crm.delivery import rates_controller, rules_controller
+from gateway.interface.controllers.crm.jobs import breaker_controller, dead_letter_controller
+from gateway.interface.controllers.crm.orders import correction_controller, notification_controller
 from gateway.interface.controllers.crm.payments import (
     account_controller as payment_account_controller,
 )
@@ -51,6 +46,8 @@ from gateway.interface.controllers.crm.pricing import (
     cost_rates_controller,
     tax_controller,
 )
+from gateway.interface.controllers.crm.reports import cash_book_controller, report_controller
+from gateway.interface.controllers.crm.setup import reply_check_controller, setup_controller
 from gateway.interface.controllers.crm.shipments import (
     booking_controller,
     packing_controller,

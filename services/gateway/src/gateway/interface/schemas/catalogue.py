@@ -5,6 +5,7 @@ from typing import Annotated
 
 from pydantic import AliasChoices, ConfigDict, Field
 
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import (
     MAX_IMAGES,
     MAX_LEAD_DAYS,
@@ -12,11 +13,10 @@ from commerce_agent.domain.entities.product import (
     MAX_VARIANTS,
     ProductDraft,
 )
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.search.preferences import ProductOrder
-from commerce_agent.domain.value_objects.axes import MAX_AXES, MAX_AXIS_VALUES, Axis
+from commerce_agent.domain.value_objects.catalogue.axes import MAX_AXES, MAX_AXIS_VALUES, Axis
+from commerce_agent.domain.value_objects.catalogue.prices import MAX_QUANTITY_PRICES, QuantityPrice
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.quantity_prices import MAX_QUANTITY_PRICES, QuantityPrice
 from gateway.interface.schemas.common import (
     MoneyAmount,
     RequestBody,

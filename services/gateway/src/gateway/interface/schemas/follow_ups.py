@@ -14,7 +14,7 @@ from commerce_agent.domain.value_objects.follow_up_rules import (
     FollowUpRule,
 )
 from commerce_agent.domain.value_objects.ids import FollowUpId, OrderId, ProductId, VariantId
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId

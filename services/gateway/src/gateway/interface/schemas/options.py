@@ -4,8 +4,8 @@ from typing import Annotated
 
 from pydantic import Field
 
-from commerce_agent.domain.services.option_choice import OptionRequest
-from commerce_agent.domain.value_objects.options import (
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
+from commerce_agent.domain.value_objects.catalogue.options import (
     MAX_CHOICES,
     MAX_GROUPS,
     OptionChoice,

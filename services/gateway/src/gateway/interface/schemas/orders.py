@@ -12,10 +12,10 @@ from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.entities.order import MAX_LINES
-from commerce_agent.domain.entities.order_line import PriceKind
-from commerce_agent.domain.services.option_choice import OptionRequest
+from commerce_agent.domain.entities.orders.line import PriceKind
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.pricing import MAX_TIERS, DistanceTier, ShippingRule
-from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
+from commerce_agent.domain.value_objects.customers.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
@@ -25,8 +25,8 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.selling import Recap, SellingRules
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.selling import Recap, SellingRules
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.options import ChosenOptionResponse, Options

@@ -9,7 +9,7 @@ from commerce_agent.application.services.tenants import AiBehaviour
 from commerce_agent.domain.entities.tenant import Tenant, Tone
 from gateway.application.services.setup.public_address import AddressState
 from gateway.interface.schemas.common import RequestBody, ResponseBody
-from gateway.interface.schemas.service import ServiceBody, ShiftBody
+from gateway.interface.schemas.helpdesk.service import ServiceBody, ShiftBody
 from shared.kernel import limits
 from shared.kernel.clock import utc_now
 

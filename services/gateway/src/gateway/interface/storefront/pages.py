@@ -11,7 +11,7 @@ from starlette.responses import RedirectResponse, Response
 
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.domain.services.customer_texts.storefront import basket_message, storefront_path
-from commerce_agent.domain.value_objects.axes import image_of
+from commerce_agent.domain.value_objects.catalogue.axes import image_of
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.application.services.storefront.basket import (
     Basket,

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
-from commerce_agent.domain.value_objects.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from gateway.interface.i18n.translations import _
 
 

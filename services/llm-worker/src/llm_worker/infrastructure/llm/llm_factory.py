@@ -17,8 +17,8 @@ import httpx2
 
 from llm_worker.domain.entities.llm_config import InvalidLLMConfig, LLMConfig
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.infrastructure.llm.client_pool import ClientPool, Transport
 from llm_worker.infrastructure.llm.errors import ModelKeyInvalid
+from llm_worker.infrastructure.llm.providers.client_pool import ClientPool, Transport
 from shared.config.settings import LlmSettings
 
 if TYPE_CHECKING:

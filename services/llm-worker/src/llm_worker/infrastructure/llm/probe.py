@@ -13,7 +13,7 @@ from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
-from llm_worker.infrastructure.llm.ollama import check_context_length
+from llm_worker.infrastructure.llm.providers.ollama import check_context_length
 from llm_worker.infrastructure.persistence.llm_config_repository import load_llm_config
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.ids import TenantId

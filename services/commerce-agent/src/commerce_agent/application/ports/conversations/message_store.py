@@ -7,7 +7,7 @@ from enum import StrEnum
 from typing import Any, Final, Literal, Protocol
 
 from commerce_agent.application.ports.channels import FileReference
-from commerce_agent.domain.services.auto_replies import AutoReply, ChatLine, TextUse
+from commerce_agent.domain.services.inbound.auto_replies import AutoReply, ChatLine, TextUse
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, ReplyId
 from shared.kernel.ids import ChannelId, ConversationId, InboxId
 

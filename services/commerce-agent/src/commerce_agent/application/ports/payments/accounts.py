@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from typing import Protocol
 
 from commerce_agent.application.ports.payments.gateway import PaymentGateway
-from commerce_agent.domain.entities.payment_account import PaymentAccount
+from commerce_agent.domain.entities.payments.account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from shared.kernel.ids import TenantId

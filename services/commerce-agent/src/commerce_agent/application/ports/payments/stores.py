@@ -15,7 +15,7 @@ from commerce_agent.application.ports.payments.gateway import (
     PaymentPage,
     TransactionStatus,
 )
-from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofStatus
+from commerce_agent.domain.entities.payments.proof import PaymentProof, ProofStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     MessageId,

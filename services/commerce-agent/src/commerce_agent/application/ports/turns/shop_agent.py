@@ -33,7 +33,7 @@ from commerce_agent.domain.value_objects.replies import Block as Block
 from commerce_agent.domain.value_objects.replies import Fact as Fact
 from commerce_agent.domain.value_objects.replies import FactKind as FactKind
 from commerce_agent.domain.value_objects.replies import Question as Question
-from commerce_agent.domain.value_objects.service_rules import BusinessHours
+from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours
 from shared.kernel.cart import Cart
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ChannelId, ConversationId, TenantId

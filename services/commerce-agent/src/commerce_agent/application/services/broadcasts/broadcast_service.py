@@ -18,9 +18,8 @@ from commerce_agent.domain.entities.broadcast import (
     NoRecipients,
     PauseReason,
 )
-from commerce_agent.domain.entities.channel import Channel
-from commerce_agent.domain.entities.whatsapp_template import WhatsAppTemplate
-from commerce_agent.domain.services.alias_rules import phone_address
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.template import WhatsAppTemplate
 from commerce_agent.domain.services.broadcasts.limits import (
     Allowance,
     Reach,
@@ -28,9 +27,10 @@ from commerce_agent.domain.services.broadcasts.limits import (
     sending_limits,
 )
 from commerce_agent.domain.services.broadcasts.texts import validate_text
+from commerce_agent.domain.services.inbound.alias_rules import phone_address
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.value_objects.customers.phone import Phone, parse_phone
 from commerce_agent.domain.value_objects.ids import BroadcastId, ReplyId
-from commerce_agent.domain.value_objects.phone import Phone, parse_phone
 from commerce_agent.domain.value_objects.whatsapp_templates import WindowClosed
 from shared.kernel.ids import ChannelId, SendId, TenantId, new_id
 from shared.kernel.money import Money

@@ -6,9 +6,9 @@ from commerce_agent.application.ports.conversations.send_store import MessagePar
 from commerce_agent.application.services.notifications.send import template_part
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.broadcast import BadBroadcastMessage, BroadcastDraft
+from commerce_agent.domain.entities.channels.template import WhatsAppTemplate
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.entities.whatsapp_template import WhatsAppTemplate
 from commerce_agent.domain.services.broadcasts.texts import recipient_values, render_text
 from commerce_agent.domain.services.customer_texts.system import language_of
 from shared.kernel import limits

@@ -29,17 +29,17 @@ from commerce_agent.domain.entities.broadcast import (
     PauseReason,
     WaitReason,
 )
-from commerce_agent.domain.entities.channel import Channel, ChannelState
-from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.customer import Customer
-from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.entities.whatsapp_template import (
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
+from commerce_agent.domain.entities.channels.template import (
     FilledTemplateTooLong,
     TemplateNotSendable,
     TemplateVariablesMissing,
 )
-from commerce_agent.domain.services.alias_rules import phone_address
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.broadcasts.limits import sending_limits
+from commerce_agent.domain.services.inbound.alias_rules import phone_address
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours, quiet_from
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import BroadcastId, ReplyId

@@ -13,7 +13,7 @@ from commerce_agent.application.services.channels.secrets import (
     ChannelSecrets,
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import (
+from commerce_agent.domain.entities.channels.channel import (
     BadChannel,
     Channel,
     ChannelKind,

@@ -12,9 +12,9 @@ import structlog
 from commerce_agent.application.ports.channels import CloudNumbers, NumberCheck
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel, ChannelState
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_phone
+from commerce_agent.domain.value_objects.customers.phone import BadPhone, Phone, parse_phone
 from shared.kernel.errors import Conflict, Forbidden, Invalid, Unavailable
 from shared.kernel.ids import ChannelId, TenantId
 from shared.messaging.port import Claim

@@ -29,8 +29,8 @@ from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.entities.ticket import TicketLinks
 from commerce_agent.domain.events.conversation_events import StaffReplied
 from commerce_agent.domain.value_objects.conversation_state import Owner
+from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from commerce_agent.domain.value_objects.ids import ReplyId, UserId
-from commerce_agent.domain.value_objects.phone import parse_phone
 from shared.channels.choices import Choices
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId, new_id

@@ -12,7 +12,7 @@ from commerce_agent.application.services.customers.merge import merge_customers
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, PhoneRequired, PhoneTaken
-from commerce_agent.domain.services.alias_rules import (
+from commerce_agent.domain.services.inbound.alias_rules import (
     first_phone,
     former_addresses,
     phone_address,

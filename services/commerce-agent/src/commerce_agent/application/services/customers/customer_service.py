@@ -15,7 +15,7 @@ from commerce_agent.domain.events.customer_events import CustomerForgotten
 from commerce_agent.domain.events.order_events import OrderEvent
 from commerce_agent.domain.events.payment_events import PaymentRefunded
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.value_objects.contact import ConsentSource, StopScope
+from commerce_agent.domain.value_objects.customers.contact import ConsentSource, StopScope
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId

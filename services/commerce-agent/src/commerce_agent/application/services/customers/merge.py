@@ -5,7 +5,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.events.conversation_events import ConversationsMerged
-from commerce_agent.domain.services.alias_rules import fill_missing_profile
+from commerce_agent.domain.services.inbound.alias_rules import fill_missing_profile
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId
 

@@ -10,16 +10,16 @@ from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.application.services.follow_ups.stock_requests import is_in_stock
 from commerce_agent.application.services.notifications.send import customer_values, queue_proactive
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.channels.template import (
+    FilledTemplate,
+    TemplateValues,
+    fill_best,
+)
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.follow_up import FollowUp, FollowUpState, SkipReason
 from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.entities.whatsapp_template import (
-    FilledTemplate,
-    TemplateValues,
-    fill_best,
-)
 from commerce_agent.domain.services.customer_texts.follow_ups import (
     RATING_LIST_LABEL,
     render_follow_up,

@@ -19,6 +19,7 @@ from commerce_agent.application.services.notifications.send import (
 )
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete, expand
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.channels.template import MarketingNotAccepted
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.follow_up import (
     FollowUp,
@@ -27,7 +28,6 @@ from commerce_agent.domain.entities.follow_up import (
     SkipReason,
 )
 from commerce_agent.domain.entities.ticket import TicketLinks
-from commerce_agent.domain.entities.whatsapp_template import MarketingNotAccepted
 from commerce_agent.domain.services.customer_texts.follow_ups import (
     DEFAULT_TEXTS,
     PLACEHOLDERS,
@@ -36,7 +36,7 @@ from commerce_agent.domain.services.customer_texts.follow_ups import (
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
-from commerce_agent.domain.value_objects.contact import QuietHours
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.follow_up_rules import (
     FollowUpKind,
     FollowUpRule,

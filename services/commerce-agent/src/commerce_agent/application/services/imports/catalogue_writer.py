@@ -25,9 +25,10 @@ from commerce_agent.application.services.imports.products import ALL_ATTRIBUTES,
 from commerce_agent.application.services.imports.report import RowError, Warnings
 from commerce_agent.application.services.imports.runner import RowOutcome, RowOutcomes
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.catalogue.errors import StockBelowReserved
+from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
 from commerce_agent.domain.entities.product import Product, ProductDraft
-from commerce_agent.domain.entities.product_errors import StockBelowReserved
-from commerce_agent.domain.entities.variant import Variant, VariantDraft
+from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
 from commerce_agent.domain.services.imports.axes import merge_axes, spell_as_axes
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
@@ -40,10 +41,9 @@ from commerce_agent.domain.services.imports.cells import (
     read_text,
 )
 from commerce_agent.domain.services.imports.changes import ProductChange, snapshot
-from commerce_agent.domain.services.price_warnings import PriceWarning, price_warning
-from commerce_agent.domain.value_objects.axes import validate_axes
+from commerce_agent.domain.value_objects.catalogue.axes import validate_axes
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.ids import ProductId
-from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, DomainError

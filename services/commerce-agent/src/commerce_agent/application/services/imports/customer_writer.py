@@ -19,7 +19,7 @@ from commerce_agent.application.services.imports.runner import RowOutcome, RowOu
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.imports.cells import Cell, read_boolean, read_code, read_text
-from commerce_agent.domain.value_objects.phone import Phone, parse_phone
+from commerce_agent.domain.value_objects.customers.phone import Phone, parse_phone
 from shared.kernel.errors import Detail, DomainError
 from shared.kernel.ids import TenantId
 

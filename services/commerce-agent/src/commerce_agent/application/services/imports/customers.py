@@ -9,8 +9,8 @@ from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.rows import Row, Rows
 from commerce_agent.domain.services.imports.cells import Cell, read_boolean, read_keyword, read_text
 from commerce_agent.domain.services.imports.phones import is_mobile, read_phone, split_phones
-from commerce_agent.domain.value_objects.locale import Language, UnknownLanguage
-from commerce_agent.domain.value_objects.phone import Phone
+from commerce_agent.domain.value_objects.customers.phone import Phone
+from commerce_agent.domain.value_objects.tenants.locale import Language, UnknownLanguage
 from shared.kernel.errors import Detail, DomainError
 
 _NAME_PARTS: Final = ("first_name", "middle_name", "last_name")

@@ -5,8 +5,8 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import Any
 
 from commerce_agent.application.services.imports.products import GENERATED_SKU
+from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.entities.variant import Variant
 from commerce_agent.domain.services.imports.axes import spell_as_axes
 from commerce_agent.domain.services.imports.cells import make_sku
 from shared.kernel.errors import Conflict, Detail

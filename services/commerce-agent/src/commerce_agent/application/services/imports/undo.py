@@ -8,7 +8,7 @@ from uuid import UUID
 from commerce_agent.application.services.imports.runner import MAX_REPORTED_ERRORS, ROWS_PER_BATCH
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.services.imports.changes import Reversal, Skipped, SkipReason
-from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
 from shared.kernel.errors import Conflict
 
 

@@ -6,8 +6,8 @@ from commerce_agent.application.services.customers.addresses import move_custome
 from commerce_agent.application.services.customers.merge import merge_customers
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.channel import Channel
-from commerce_agent.domain.services.alias_rules import addresses_of
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.services.inbound.alias_rules import addresses_of
 from shared.channels.events import AddressChangedEvent
 
 

@@ -10,7 +10,7 @@ from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.ticket import PLATFORM
-from commerce_agent.domain.services.auto_replies import (
+from commerce_agent.domain.services.inbound.auto_replies import (
     RECENT_TYPING_WINDOW,
     AutoReply,
     ChatLine,

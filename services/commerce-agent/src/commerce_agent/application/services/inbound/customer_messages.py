@@ -28,12 +28,12 @@ from commerce_agent.application.services.inbound.result import IngestResult, ign
 from commerce_agent.application.services.inbound.unreadable_messages import ask_to_resend
 from commerce_agent.application.tasks import schedule_download, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.events.conversation_events import MessageReceived
-from commerce_agent.domain.services.alias_rules import former_addresses, reply_address
-from commerce_agent.domain.services.auto_replies import ChatLine
+from commerce_agent.domain.services.inbound.alias_rules import former_addresses, reply_address
+from commerce_agent.domain.services.inbound.auto_replies import ChatLine
 from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner

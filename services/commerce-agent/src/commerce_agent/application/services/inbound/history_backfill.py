@@ -19,9 +19,9 @@ from commerce_agent.application.ports.channels import (
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.customer_messages import open_conversation
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel, ChannelState
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.alias_rules import addresses_of
+from commerce_agent.domain.services.inbound.alias_rules import addresses_of
 from shared.kernel.errors import Conflict, Forbidden, Unavailable
 from shared.kernel.ids import ChannelId
 from shared.messaging.port import Claim

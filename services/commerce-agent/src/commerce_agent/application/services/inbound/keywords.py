@@ -32,7 +32,7 @@ from commerce_agent.domain.services.intents.keywords import (
 )
 from commerce_agent.domain.services.intents.rating import Rating, parse_rating
 from commerce_agent.domain.services.text.message_text import RATING
-from commerce_agent.domain.value_objects.contact import ConsentSource, StopRequest
+from commerce_agent.domain.value_objects.customers.contact import ConsentSource, StopRequest
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from shared.channels.events import MessageEvent
 from shared.kernel.ids import new_id

@@ -6,7 +6,7 @@ and overtake each other.
 
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.channel import Channel, ChannelState
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from shared.channels.events import MessagingLimitEvent, SessionStatusEvent, StatusEvent
 
 

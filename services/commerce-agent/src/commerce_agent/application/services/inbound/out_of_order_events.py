@@ -10,7 +10,7 @@ from commerce_agent.application.ports.conversations.message_store import (
 )
 from commerce_agent.application.ports.inbound import OutOfOrderEvent
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.channels.events import ReactionEvent

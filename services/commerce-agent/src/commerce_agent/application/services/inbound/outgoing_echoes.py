@@ -28,7 +28,7 @@ from commerce_agent.application.services.inbound.result import IngestResult, ign
 from commerce_agent.application.services.inbound.send_statuses import apply_receipt
 from commerce_agent.application.tasks import schedule_download
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.conversation_events import MessageReceived, SendProgressed
 from commerce_agent.domain.services.turn_rules import ECHO_WINDOW, is_recovered

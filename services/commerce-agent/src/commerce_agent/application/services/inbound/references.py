@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from shared.channels.events import ContentType, MessageEvent
 

@@ -10,7 +10,7 @@ from typing import Final
 from commerce_agent.application.ports.conversations.send_store import EchoedSend
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.conversation_events import SendProgressed
 from shared.channels.attention import Attention

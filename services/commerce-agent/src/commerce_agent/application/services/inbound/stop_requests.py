@@ -19,7 +19,7 @@ from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.intents.keywords import stop_confirmation_text
 from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.intents.stop_request import parse_stop_request
-from commerce_agent.domain.value_objects.contact import StopRequest
+from commerce_agent.domain.value_objects.customers.contact import StopRequest
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from shared.channels.events import MarketingPreferenceEvent, MessageEvent
 

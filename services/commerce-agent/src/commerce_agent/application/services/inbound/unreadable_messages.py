@@ -5,7 +5,7 @@ from uuid import uuid5
 
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.customer_texts.system import language_of, please_resend_line

@@ -16,7 +16,7 @@ from commerce_agent.domain.entities.knowledge import EntryKind, KnowledgeEntry
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.knowledge.terms import topic_of
 from commerce_agent.domain.value_objects.ids import QuestionId
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.domain.value_objects.text import paragraph, tidy_line
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId

@@ -19,14 +19,13 @@ from commerce_agent.application.services.notifications.send import (
 )
 from commerce_agent.application.tasks import instructions_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.channels.template import TemplateValues, fill_best
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.entities.whatsapp_template import TemplateValues, fill_best
-from commerce_agent.domain.entities.write_off import WriteOffKind
-from commerce_agent.domain.services import payment_deadlines
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     DEFAULT_TEMPLATES,
     NotificationKind,
@@ -41,6 +40,7 @@ from commerce_agent.domain.services.customer_texts.payments import (
 )
 from commerce_agent.domain.services.customer_texts.proofs import checking_line
 from commerce_agent.domain.services.customer_texts.system import language_of
+from commerce_agent.domain.services.payments import deadlines as payment_deadlines
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import Owner

@@ -8,12 +8,12 @@ from commerce_agent.application.ports.conversations.send_store import MessagePar
 from commerce_agent.application.ports.payments.stores import qr_image_path
 from commerce_agent.application.services.message_parts import text_parts, with_images
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.channels.template import FilledTemplate
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, RecipientOptedOut
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.entities.whatsapp_template import FilledTemplate
 from commerce_agent.domain.services.customer_texts.order_notifications import name_or_default
 from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text
 from commerce_agent.domain.services.customer_texts.payments import (

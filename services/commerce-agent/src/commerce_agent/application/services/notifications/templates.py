@@ -12,7 +12,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     render_notification,
     validate_notification_template,
 )
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from shared.kernel.ids import TenantId
 
 

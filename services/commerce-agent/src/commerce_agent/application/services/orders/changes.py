@@ -9,9 +9,9 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.order_errors import OrderNotChangeable
+from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.order_changes import (
+from commerce_agent.domain.services.orders.changes import (
     has_lapsed,
     is_change_void,
     require_changeable,

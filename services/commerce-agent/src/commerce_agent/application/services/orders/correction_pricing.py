@@ -9,6 +9,7 @@ from commerce_agent.application.services.orders.items import corrected_lines, pr
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.catalogue.line_prices import units_by_product
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer, collecting_cash
 from commerce_agent.domain.services.delivery.routes import (
     OutsideDeliveryArea,
@@ -19,9 +20,8 @@ from commerce_agent.domain.services.delivery.routes import (
     with_home_city,
 )
 from commerce_agent.domain.services.delivery.schedule import check_time, opening_hours
-from commerce_agent.domain.services.line_prices import units_by_product
-from commerce_agent.domain.services.order_corrections import corrected_delivery
-from commerce_agent.domain.services.order_terms import ready_day
+from commerce_agent.domain.services.orders.corrections import corrected_delivery
+from commerce_agent.domain.services.orders.terms import ready_day
 from commerce_agent.domain.services.pricing import (
     NO_TERMS,
     Bill,
@@ -31,9 +31,9 @@ from commerce_agent.domain.services.pricing import (
     price_again,
 )
 from commerce_agent.domain.services.staff_adjustments import NotShipped
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.delivery import Delivery, ShippingQuote
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.pricing import Refunds, StaffShippingFee
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits

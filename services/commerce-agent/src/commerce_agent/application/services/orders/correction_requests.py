@@ -13,13 +13,13 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.order_corrections import (
+from commerce_agent.domain.services.orders.corrections import (
     NothingToCorrect,
     corrected_delivery,
     require_correctable,
 )
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.text import line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText

@@ -27,11 +27,11 @@ from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.tasks import check_task, correction_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
-from commerce_agent.domain.entities.order_errors import NoRequestWaiting
+from commerce_agent.domain.entities.orders.errors import NoRequestWaiting
+from commerce_agent.domain.services.catalogue.line_prices import units_by_product
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer
-from commerce_agent.domain.services.line_prices import units_by_product
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.order_corrections import (
+from commerce_agent.domain.services.orders.corrections import (
     NothingToCorrect,
     OrderNotCorrectable,
     changed_parts,
@@ -40,11 +40,11 @@ from commerce_agent.domain.services.order_corrections import (
     require_correctable,
     require_repriceable,
 )
-from commerce_agent.domain.services.payment_deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.refund_shares import refit_refunds
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.delivery import ShippingQuote
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.domain.value_objects.pricing import Refunds
 from shared.kernel.ids import TenantId

@@ -11,7 +11,7 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.customer_texts.system import language_of
-from commerce_agent.domain.services.deposits import start_of_day
+from commerce_agent.domain.services.payments.deposits import start_of_day
 from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS, DepositSettings
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.errors import Conflict, Invalid

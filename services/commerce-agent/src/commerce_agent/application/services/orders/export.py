@@ -23,10 +23,10 @@ from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.reports.figures import Amount, ChargesRow, SalesRow, Sums
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.write_off import WriteOffKind
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of
 from commerce_agent.domain.services.text.money_format import in_major_units
-from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.reports.period import Period
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 

@@ -6,6 +6,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.order import (
     BadOrder,
     BadQuantity,
@@ -14,12 +15,10 @@ from commerce_agent.domain.entities.order import (
     OrderLine,
     PriceChange,
 )
-from commerce_agent.domain.entities.order_line import new_line
+from commerce_agent.domain.entities.orders.line import new_line
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.entities.variant import Variant
-from commerce_agent.domain.services.customer_texts.storefront import item_name, option_name
-from commerce_agent.domain.services.line_prices import LowerPrices
-from commerce_agent.domain.services.option_choice import (
+from commerce_agent.domain.services.catalogue.line_prices import LowerPrices
+from commerce_agent.domain.services.catalogue.option_choice import (
     OptionRequest,
     OptionRequired,
     TooManyOptions,
@@ -27,11 +26,12 @@ from commerce_agent.domain.services.option_choice import (
     choose_options,
     requests_for,
 )
-from commerce_agent.domain.services.order_corrections import agreed_lines
-from commerce_agent.domain.services.order_terms import require_minimums
-from commerce_agent.domain.value_objects.corrections import ItemChange
+from commerce_agent.domain.services.customer_texts.storefront import item_name, option_name
+from commerce_agent.domain.services.orders.corrections import agreed_lines
+from commerce_agent.domain.services.orders.terms import require_minimums
+from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
-from commerce_agent.domain.value_objects.options import ChosenOption
+from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from shared.kernel.cart import Cart, CartItem, CartOrigin
 from shared.kernel.errors import Detail
 

@@ -37,9 +37,9 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.tasks import expiry_task, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, requests_for
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.option_choice import OptionRequest, requests_for
-from commerce_agent.domain.services.payments import PaymentOffer, switched_off
+from commerce_agent.domain.services.payments.rules import PaymentOffer, switched_off
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
@@ -50,8 +50,8 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.selling import Recap
 from shared.kernel.cart import Cart
 from shared.kernel.ids import TenantId
 

@@ -10,10 +10,10 @@ from commerce_agent.application.services.vouchers import refresh_voucher
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.services.delivery.schedule import opening_hours
-from commerce_agent.domain.services.order_terms import ready_day, require_minimums
+from commerce_agent.domain.services.orders.terms import ready_day, require_minimums
 from commerce_agent.domain.services.pricing import PriceTerms
-from commerce_agent.domain.value_objects.ready_day import ReadyDay
-from commerce_agent.domain.value_objects.selling import Recap
+from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
+from commerce_agent.domain.value_objects.orders.selling import Recap
 
 
 async def show_order(

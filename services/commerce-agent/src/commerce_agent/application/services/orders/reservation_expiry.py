@@ -18,7 +18,7 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
-from commerce_agent.domain.services.payments import PaymentIssue
+from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from shared.messaging.port import Claim
 

@@ -11,8 +11,8 @@ from commerce_agent.application.services.payments.methods import require_method
 from commerce_agent.application.services.vouchers import apply_voucher
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
-from commerce_agent.domain.entities.order_errors import OrderNotFound
-from commerce_agent.domain.services.order_changes import link_change, require_changeable
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
+from commerce_agent.domain.services.orders.changes import link_change, require_changeable
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.deposits import BadDeposit, DepositRule

@@ -28,11 +28,11 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import CancellationRequest, Order, RecapOutdated
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
-from commerce_agent.domain.services.packing import CorrectionWaiting
-from commerce_agent.domain.services.payment_deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.shipments.packing import CorrectionWaiting
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
-from commerce_agent.domain.value_objects.ready_day import not_before
-from commerce_agent.domain.value_objects.selling import Recap
+from commerce_agent.domain.value_objects.orders.ready_day import not_before
+from commerce_agent.domain.value_objects.orders.selling import Recap
 from shared.kernel.errors import Conflict
 
 

@@ -16,8 +16,8 @@ from commerce_agent.application.tasks import check_task, expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.payment_proof import ProofStatus
-from commerce_agent.domain.services.payment_deadlines import hold_for
+from commerce_agent.domain.entities.payments.proof import ProofStatus
+from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.value_objects.ids import OrderId
 
 

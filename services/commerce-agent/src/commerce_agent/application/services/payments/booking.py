@@ -24,17 +24,17 @@ from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.payment_proof import ProofStatus
-from commerce_agent.domain.entities.write_off import WriteOffKind
+from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.payments import PaymentIssue
-from commerce_agent.domain.services.receipt_shares import (
+from commerce_agent.domain.services.payments.receipt_shares import (
     BadFee,
     ReceiptShare,
     require_currency,
     share_receipt,
 )
+from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod

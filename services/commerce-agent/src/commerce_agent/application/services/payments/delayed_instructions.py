@@ -27,7 +27,7 @@ from commerce_agent.application.services.payments.payment_service import (
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.order_changes import is_changeable
+from commerce_agent.domain.services.orders.changes import is_changeable
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from shared.channels.attention import Attention

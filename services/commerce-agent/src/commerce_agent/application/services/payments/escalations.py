@@ -11,7 +11,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.ticket import Ticket, TicketDraft, TicketLinks
-from commerce_agent.domain.services.payments import PaymentIssue
+from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import CustomerId, PaymentAccountId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus

@@ -33,10 +33,10 @@ from commerce_agent.application.services.payments.status_sync import (
 )
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.write_off import WriteOffKind
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.receipt_shares import (
+from commerce_agent.domain.services.payments.receipt_shares import (
     require_currency,
     require_within_due,
 )

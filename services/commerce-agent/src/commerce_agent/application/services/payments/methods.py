@@ -5,11 +5,11 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import was_made_by_setup
+from commerce_agent.domain.entities.channels.channel import was_made_by_setup
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.deposits import deposit_for
-from commerce_agent.domain.services.payments import (
+from commerce_agent.domain.services.payments.deposits import deposit_for
+from commerce_agent.domain.services.payments.rules import (
     PaymentChoices,
     PaymentOffer,
     for_delivery,

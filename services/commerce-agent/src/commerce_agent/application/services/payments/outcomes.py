@@ -24,7 +24,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.voucher import VoucherRefused
-from commerce_agent.domain.services.payments import PaymentIssue, find_payment_issue
+from commerce_agent.domain.services.payments.rules import PaymentIssue, find_payment_issue
 from commerce_agent.domain.services.refund_shares import record_refund
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentStatus

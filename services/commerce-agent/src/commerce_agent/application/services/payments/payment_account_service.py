@@ -14,7 +14,7 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
 )
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.payment_account import (
+from commerce_agent.domain.entities.payments.account import (
     BadPaymentAccount,
     PaymentAccount,
     PaymentAccountNameTaken,

@@ -32,12 +32,12 @@ from commerce_agent.application.services.payments.status_sync import (
 )
 from commerce_agent.application.tasks import check_task, expiry_task, instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import was_made_by_setup
+from commerce_agent.domain.entities.channels.channel import was_made_by_setup
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
-from commerce_agent.domain.entities.payment_account import PaymentAccount
+from commerce_agent.domain.entities.payments.account import PaymentAccount
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.payment_deadlines import payment_deadline
+from commerce_agent.domain.services.payments.deadlines import payment_deadline
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import (

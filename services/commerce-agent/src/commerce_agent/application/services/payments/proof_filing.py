@@ -26,10 +26,10 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import ReturnStatus
-from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofFile, ProofStatus
+from commerce_agent.domain.entities.payments.proof import PaymentProof, ProofFile, ProofStatus
 from commerce_agent.domain.services.customer_texts.proofs import checking_line
 from commerce_agent.domain.services.intents.payment_words import states_prepayment
-from commerce_agent.domain.services.payment_deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.text.message_text import (
     FILE_TYPES,
     PAYMENT_PROOF,

@@ -8,7 +8,7 @@ from commerce_agent.application.services.payments.manual_payments import ManualP
 from commerce_agent.application.services.payments.proof_filing import close_proofs
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.payment_proof import NoProofWaiting, ProofStatus
+from commerce_agent.domain.entities.payments.proof import NoProofWaiting, ProofStatus
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.text import line

@@ -11,8 +11,8 @@ from commerce_agent.application.services.payments.escalations import escalate_ov
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services import payment_deadlines
-from commerce_agent.domain.services.deposits import rest_request_time, start_of_day
+from commerce_agent.domain.services.payments import deadlines as payment_deadlines
+from commerce_agent.domain.services.payments.deposits import rest_request_time, start_of_day
 
 _PROOF_RECHECK: Final = timedelta(hours=1)
 

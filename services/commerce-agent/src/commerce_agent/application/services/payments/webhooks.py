@@ -21,7 +21,7 @@ from commerce_agent.application.services.payments.escalations import (
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.payments import PaymentIssue
+from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from shared.kernel.ids import InboxId
 from shared.messaging.port import Claim

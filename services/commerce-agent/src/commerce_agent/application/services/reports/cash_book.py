@@ -23,7 +23,7 @@ from commerce_agent.application.ports.imports.sheets import (
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
 from commerce_agent.application.services.reports.figures import Amount
-from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.reports.period import Period
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 

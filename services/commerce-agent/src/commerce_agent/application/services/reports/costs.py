@@ -8,8 +8,12 @@ from typing import Self
 
 from commerce_agent.application.ports.reports import Metric
 from commerce_agent.application.services.reports.figures import Dollars, Sums
-from commerce_agent.domain.value_objects.cost_rates import MESSAGE_CATEGORIES, USD, CostRates
-from commerce_agent.domain.value_objects.locale import minor_digits
+from commerce_agent.domain.value_objects.reports.cost_rates import (
+    MESSAGE_CATEGORIES,
+    USD,
+    CostRates,
+)
+from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,12 +7,12 @@ from decimal import Decimal
 from typing import Final, Generic, Self, TypeAlias, TypeVar
 
 from commerce_agent.application.ports.reports import RESPONSE_LIMITS_SECONDS, Metric
-from commerce_agent.domain.entities.write_off import WriteOffKind
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.services.pricing import ChargeKind
 from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.reports.period import Period
 from shared.kernel.money import Money
 
 Row = TypeVar("Row", covariant=True)

@@ -47,7 +47,7 @@ from commerce_agent.application.services.reports.figures import (
     VoucherRow,
 )
 from commerce_agent.domain.value_objects.ids import ProductId
-from commerce_agent.domain.value_objects.period import Interval, Period
+from commerce_agent.domain.value_objects.reports.period import Interval, Period
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 

@@ -18,7 +18,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.entities.payment import RefundInProgress
-from commerce_agent.domain.services.payment_deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.refund_shares import record_exchange
 from commerce_agent.domain.services.returns import items_of
 from commerce_agent.domain.value_objects.payments import PaymentStatus

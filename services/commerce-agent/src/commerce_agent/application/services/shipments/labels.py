@@ -10,7 +10,7 @@ from commerce_agent.application.services.shipments.packing import (
     require_no_hold,
 )
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.services.shipping_labels import Party, ShippingLabel, shipping_label
+from commerce_agent.domain.services.shipments.labels import Party, ShippingLabel, shipping_label
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId

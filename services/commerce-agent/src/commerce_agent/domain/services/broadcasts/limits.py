@@ -11,7 +11,7 @@ from random import Random
 from typing import Final
 
 from commerce_agent.domain.entities.broadcast import BroadcastDraft, PauseReason
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel
 from shared.channels.capabilities import UNLIMITED, Capabilities
 from shared.kernel.errors import Detail, Invalid
 

@@ -7,7 +7,11 @@ from typing import Final
 
 from babel.dates import format_date, get_day_names
 
-from commerce_agent.domain.value_objects.service_rules import BusinessHours, Opening, openings_of
+from commerce_agent.domain.value_objects.tenants.service_rules import (
+    BusinessHours,
+    Opening,
+    openings_of,
+)
 
 _MAX_HOLIDAYS: Final = 5
 """The number of holiday periods that are named."""

@@ -6,7 +6,7 @@ from typing import Final, Literal
 
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH
-from commerce_agent.domain.value_objects.selling import initials
+from commerce_agent.domain.value_objects.orders.selling import initials
 from commerce_agent.domain.value_objects.text import paragraph
 from llm_worker.domain.services.template_renderer import find_placeholders, render
 from shared.kernel import limits

@@ -7,8 +7,8 @@ from typing import Final, TypeAlias
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.services.customer_texts.delivery import detail_lines
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 
 VariantNames: TypeAlias = Mapping[VariantId, tuple[str, bool]]

@@ -18,12 +18,12 @@ from commerce_agent.domain.services.customer_texts.payment_methods import (
 from commerce_agent.domain.services.customer_texts.prices import lower_price_text, ready_lines
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
-from commerce_agent.domain.services.deposits import dues_of
-from commerce_agent.domain.services.payments import PaymentOffer
+from commerce_agent.domain.services.payments.deposits import dues_of
+from commerce_agent.domain.services.payments.rules import PaymentOffer
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.catalogue.options import options_text
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
-from commerce_agent.domain.value_objects.options import options_text
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.replies import Question

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.payments import Obstacle, PaymentOffer
+from commerce_agent.domain.services.payments.rules import Obstacle, PaymentOffer
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
 from shared.kernel.money import Money

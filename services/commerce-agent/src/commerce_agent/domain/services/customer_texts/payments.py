@@ -7,8 +7,8 @@ from typing import Final
 from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.write_off import WriteOffKind
 from commerce_agent.domain.services.customer_texts.orders import clock_text, receipt_text
 from commerce_agent.domain.services.customer_texts.payment_methods import instructions_text
 from commerce_agent.domain.services.customer_texts.proofs import proof_text

@@ -7,8 +7,8 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Final
 
+from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from commerce_agent.domain.value_objects.delivery import ShippingQuote
-from commerce_agent.domain.value_objects.phone import parse_phone
 from commerce_agent.domain.value_objects.text import optional_line, paragraph
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, Invalid

@@ -8,7 +8,7 @@ from datetime import timedelta
 from enum import Enum, StrEnum, auto
 from typing import Final
 
-from commerce_agent.domain.entities.variant import MAX_WEIGHT_GRAMS
+from commerce_agent.domain.entities.catalogue.variant import MAX_WEIGHT_GRAMS
 from commerce_agent.domain.services.delivery.couriers import CourierAccount
 from commerce_agent.domain.services.delivery.places import Place, find_places
 from commerce_agent.domain.services.delivery.regions import Level, Region

@@ -7,8 +7,8 @@ from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from typing import Final
 
-from commerce_agent.domain.value_objects.ready_day import ReadyDay, not_before
-from commerce_agent.domain.value_objects.service_rules import BusinessHours, week_of
+from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay, not_before
+from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours, week_of
 from shared.kernel.errors import Detail, Invalid
 
 MAX_DAYS_AHEAD: Final = 90

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
-from commerce_agent.domain.value_objects.axes import MAX_AXES, Axis
+from commerce_agent.domain.value_objects.catalogue.axes import MAX_AXES, Axis
 
 
 def merge_axes(axes: Sequence[Axis], given: Mapping[str, Sequence[str]]) -> list[Axis]:

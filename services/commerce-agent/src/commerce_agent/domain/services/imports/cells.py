@@ -8,8 +8,8 @@ from decimal import Context, Decimal
 from html.parser import HTMLParser
 from typing import Any, Final, TypeAlias
 
-from commerce_agent.domain.entities.variant import MAX_WEIGHT_GRAMS
-from commerce_agent.domain.value_objects.locale import minor_digits
+from commerce_agent.domain.entities.catalogue.variant import MAX_WEIGHT_GRAMS
+from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money

@@ -7,9 +7,9 @@ from enum import StrEnum
 from typing import Any, TypeAlias
 from uuid import UUID
 
+from commerce_agent.domain.entities.catalogue.variant import MAX_STOCK, Variant
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.entities.variant import MAX_STOCK, Variant
-from commerce_agent.domain.value_objects.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money

@@ -6,7 +6,7 @@ from enum import StrEnum
 from typing import Final
 
 from commerce_agent.domain.services.imports.cells import BadCell, Cell, bare_number, possible_values
-from commerce_agent.domain.value_objects.locale import minor_digits
+from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from shared.kernel.errors import Detail
 
 MIN_RUPIAH_PRICE: Final = 100

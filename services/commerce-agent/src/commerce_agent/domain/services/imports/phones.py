@@ -8,7 +8,7 @@ import phonenumbers
 from phonenumbers import PhoneNumberType
 
 from commerce_agent.domain.services.imports.cells import Cell, read_code
-from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_phone
+from commerce_agent.domain.value_objects.customers.phone import BadPhone, Phone, parse_phone
 from shared.kernel.errors import Detail
 
 _PREFIX: Final = re.compile(r"^['’`=\" ]*(?:tel:|(?:https?://)?wa\.me/)?", re.IGNORECASE)

@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from commerce_agent.domain.services.payments import PaymentMethodUnavailable, switched_off
+from commerce_agent.domain.services.payments.rules import PaymentMethodUnavailable, switched_off
 from commerce_agent.domain.value_objects.payments import (
     VIRTUAL_ACCOUNTS,
     PaymentMethod,

@@ -10,7 +10,7 @@ import unicodedata
 from typing import Final
 
 from commerce_agent.domain.services.reply_check.visible_text import visible_text
-from commerce_agent.domain.value_objects.contact import StopRequest, StopScope
+from commerce_agent.domain.value_objects.customers.contact import StopRequest, StopScope
 
 _CLASSES: Final = {
     "stop": "stop setop stp berhenti brenti brhenti berenti henti quit",

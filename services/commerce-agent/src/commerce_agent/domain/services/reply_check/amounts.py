@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from commerce_agent.domain.services.text.number_words import NumberMatch, find_numbers, read_literal
-from commerce_agent.domain.value_objects.locale import minor_digits
+from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 
 _MIN_BARE_AMOUNT = 1000
 _SHARED_SYMBOLS = {

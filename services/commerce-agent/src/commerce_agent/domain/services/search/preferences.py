@@ -8,7 +8,7 @@ from enum import StrEnum
 from typing import Final
 
 from commerce_agent.domain.services.text.number_words import NumberMatch, find_numbers
-from commerce_agent.domain.value_objects.locale import minor_digits
+from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 
 MAX_PRICE: Final = 10**15
 

@@ -5,7 +5,7 @@ from functools import lru_cache
 
 from babel.numbers import format_currency, get_currency_symbol
 
-from commerce_agent.domain.value_objects.locale import Language, minor_digits
+from commerce_agent.domain.value_objects.tenants.locale import Language, minor_digits
 from shared.kernel.money import Money
 
 _LOCALES = {Language.INDONESIAN: "id_ID", Language.ENGLISH: "en_US"}

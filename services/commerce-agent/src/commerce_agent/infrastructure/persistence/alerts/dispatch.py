@@ -10,7 +10,7 @@ from sqlalchemy import Row, select, text
 
 from commerce_agent.application.tasks import Alert, dispatch_alerts_task
 from commerce_agent.domain.entities.broadcast import PauseReason
-from commerce_agent.domain.entities.channel import ChannelState
+from commerce_agent.domain.entities.channels.channel import ChannelState
 from commerce_agent.domain.entities.conversation import SHOP_PAUSE
 from commerce_agent.domain.events.broadcast_events import BroadcastMoved
 from commerce_agent.domain.events.conversation_events import (
@@ -32,7 +32,7 @@ from commerce_agent.domain.events.product_events import StockLow
 from commerce_agent.domain.events.tenant_events import ChannelStateChanged
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.infrastructure.persistence.alerts.recipients import Recipient, recipients
 from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders
 from shared.alerts import BACKUP_OVERDUE_SQL, MAX_ALERT_AGE

@@ -9,8 +9,8 @@ from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.role import Role, Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.locale import Language
+from commerce_agent.domain.value_objects.tenants.role import Role, Viewer, Visibility
 from shared.channels.capabilities import kinds_with
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.driver.prepared import Prepared

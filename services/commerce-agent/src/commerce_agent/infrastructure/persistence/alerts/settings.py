@@ -21,10 +21,10 @@ from commerce_agent.domain.value_objects.alert import (
     BadPushSubscription,
     PushSubscription,
 )
+from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from commerce_agent.domain.value_objects.ids import CustomerId, UserId
-from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.phone import parse_phone
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.locale import Language
+from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.alerts.web_push import new_vapid_key
 from commerce_agent.infrastructure.persistence.alerts.recipients import recipients, sending_channel

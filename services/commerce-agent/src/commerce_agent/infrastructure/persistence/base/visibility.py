@@ -25,7 +25,7 @@ from sqlalchemy import (
     true,
 )
 
-from commerce_agent.domain.value_objects.role import Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
 from commerce_agent.infrastructure.persistence.helpdesk.tables import participants
 from commerce_agent.infrastructure.persistence.tables import conversations
 from commerce_agent.infrastructure.persistence.tenants.members import memberships

@@ -4,7 +4,11 @@ from collections.abc import Iterable, Mapping
 from dataclasses import asdict
 from typing import Any
 
-from commerce_agent.domain.value_objects.options import ChosenOption, OptionChoice, OptionGroup
+from commerce_agent.domain.value_objects.catalogue.options import (
+    ChosenOption,
+    OptionChoice,
+    OptionGroup,
+)
 from shared.kernel.money import Money
 
 

@@ -10,7 +10,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.page import Page, Paging
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
-from commerce_agent.domain.entities.product_errors import ProductNotFound
+from commerce_agent.domain.entities.catalogue.errors import ProductNotFound
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.infrastructure.persistence.catalogue.deposits import to_deposit
 from commerce_agent.infrastructure.persistence.catalogue.options import to_option_groups

@@ -9,17 +9,17 @@ from sqlalchemy import TextClause, func, select, text, union
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.entities.product_errors import (
+from commerce_agent.domain.entities.catalogue.errors import (
     ProductNotFound,
     SkuTaken,
     StockBelowReserved,
 )
-from commerce_agent.domain.entities.variant import Variant
+from commerce_agent.domain.entities.catalogue.variant import Variant
+from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.events.product_events import ProductDeleted
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from commerce_agent.domain.value_objects.catalogue.stock import StockCause
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.stock import StockCause
 from commerce_agent.infrastructure.persistence.base.bulk import (
     insert_many,
     recordset,

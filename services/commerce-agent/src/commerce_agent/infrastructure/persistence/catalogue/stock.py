@@ -12,8 +12,8 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.events.product_events import StockLow
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.ids import VariantId
-from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
 from commerce_agent.infrastructure.persistence.tables import products, variants

@@ -7,8 +7,8 @@ from sqlalchemy import func, select
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.stock_queries import StockLevel, StockMovement
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.stock import MovementKind
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.catalogue.stock import AVAILABLE, IS_LOW
 from commerce_agent.infrastructure.persistence.orders.tables import orders, stock_movements

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import asdict
 from typing import Any
 
-from commerce_agent.domain.value_objects.axes import Axis
-from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from shared.kernel.money import Money
 
 

@@ -7,7 +7,7 @@ from sqlalchemy import select, text
 
 from commerce_agent.application.queries.channel_queries import ChannelRow, ChannelTraffic
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.channel import ChannelNotFound
+from commerce_agent.domain.entities.channels.channel import ChannelNotFound
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.database import Database

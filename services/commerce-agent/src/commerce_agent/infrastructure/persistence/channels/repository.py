@@ -7,7 +7,7 @@ from sqlalchemy import insert, select
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.domain.entities.channel import (
+from commerce_agent.domain.entities.channels.channel import (
     Channel,
     ChannelKind,
     ChannelNameTaken,

@@ -5,7 +5,7 @@ from typing import Any
 
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
-from commerce_agent.domain.value_objects.phone import phone_search_digits
+from commerce_agent.domain.value_objects.customers.phone import phone_search_digits
 from commerce_agent.infrastructure.persistence.orders.queries import ORDER_NUMBER, ORDER_NUMBER_PART
 from commerce_agent.infrastructure.persistence.tables import NEEDS_PERSON_SQL
 

@@ -20,7 +20,7 @@ from commerce_agent.application.ports.conversations.message_store import (
     ReplyRecord,
     StoredMessage,
 )
-from commerce_agent.domain.services.auto_replies import AutoReply, ChatLine, TextUse
+from commerce_agent.domain.services.inbound.auto_replies import AutoReply, ChatLine, TextUse
 from commerce_agent.domain.services.text.message_text import TRANSCRIPT
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from commerce_agent.infrastructure.persistence.tables import (

@@ -23,10 +23,10 @@ from commerce_agent.application.queries.customer_queries import (
 )
 from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.domain.entities.customer import CustomerNotFound
-from commerce_agent.domain.value_objects.contact import VipRule
+from commerce_agent.domain.value_objects.customers.contact import VipRule
+from commerce_agent.domain.value_objects.customers.phone import phone_search_digits
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.phone import phone_search_digits
-from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer

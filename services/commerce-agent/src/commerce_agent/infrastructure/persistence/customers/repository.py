@@ -9,11 +9,11 @@ from sqlalchemy.dialects.postgresql import aggregate_order_by
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
-from commerce_agent.domain.value_objects.contact import ConsentSource, MarketingConsent
+from commerce_agent.domain.value_objects.customers.contact import ConsentSource, MarketingConsent
+from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
-from commerce_agent.domain.value_objects.phone import Phone
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,

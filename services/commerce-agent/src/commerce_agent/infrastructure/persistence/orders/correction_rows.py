@@ -4,7 +4,7 @@ from typing import Any, Final
 
 from pydantic import TypeAdapter
 
-from commerce_agent.domain.value_objects.corrections import RequestedCorrection
+from commerce_agent.domain.value_objects.orders.corrections import RequestedCorrection
 
 _ADAPTER: Final[TypeAdapter[RequestedCorrection | None]] = TypeAdapter(RequestedCorrection | None)
 

@@ -18,9 +18,9 @@ from commerce_agent.application.queries.order_queries import (
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.value_objects.customers.phone import phone_search_digits
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
-from commerce_agent.domain.value_objects.phone import phone_search_digits
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.orders.repository import (
     IS_PREPAID,

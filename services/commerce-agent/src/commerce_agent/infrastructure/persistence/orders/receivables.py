@@ -3,7 +3,7 @@
 from sqlalchemy import BigInteger, func, literal_column, select
 
 from commerce_agent.application.queries.receivables import Receivable, Receivables
-from commerce_agent.domain.services.deposits import start_of_day
+from commerce_agent.domain.services.payments.deposits import start_of_day
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page

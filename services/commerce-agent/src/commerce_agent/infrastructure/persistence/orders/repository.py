@@ -30,8 +30,8 @@ from commerce_agent.domain.entities.order import (
     OrderLine,
     OrderNotFound,
 )
-from commerce_agent.domain.entities.order_line import PriceKind
-from commerce_agent.domain.entities.write_off import WriteOff, WriteOffKind
+from commerce_agent.domain.entities.orders.line import PriceKind
+from commerce_agent.domain.entities.orders.write_off import WriteOff, WriteOffKind
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     OrderId,
@@ -39,9 +39,9 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
+from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.ready_day import ReadyDay
-from commerce_agent.domain.value_objects.selling import Recap
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,

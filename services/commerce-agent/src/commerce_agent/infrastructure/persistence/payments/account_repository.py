@@ -7,7 +7,7 @@ from sqlalchemy import delete, insert, select
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.domain.entities.payment_account import (
+from commerce_agent.domain.entities.payments.account import (
     PaymentAccount,
     PaymentAccountInUse,
     PaymentAccountNameTaken,

@@ -10,7 +10,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.payment_checks import ProofOverview, UnpaidCounts
-from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofNotFound, ProofStatus
+from commerce_agent.domain.entities.payments.proof import PaymentProof, ProofNotFound, ProofStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId
 from commerce_agent.domain.value_objects.order_status import (
     PAID_STATUSES,

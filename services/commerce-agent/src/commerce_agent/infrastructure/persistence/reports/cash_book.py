@@ -17,7 +17,7 @@ from commerce_agent.application.ports.cash_book import (
 from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.infrastructure.persistence.reports.order_facts import (
     IS_CORRECTED,
     METHOD,

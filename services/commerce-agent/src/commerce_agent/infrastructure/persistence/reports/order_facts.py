@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import CompoundSelect, func, select, union
 
-from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.infrastructure.persistence.payments.tables import ledger_entries, payments
 from commerce_agent.infrastructure.persistence.reports.return_facts import EXCHANGES, TAKEN_BACK
 from commerce_agent.infrastructure.persistence.reports.tables import sale_entries

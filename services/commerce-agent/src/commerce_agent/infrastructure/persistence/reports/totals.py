@@ -12,7 +12,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.reports import AxisTotal, DayTotal, Metric, OrderFigure
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.period import Period, next_month
+from commerce_agent.domain.value_objects.reports.period import Period, next_month
 from commerce_agent.infrastructure.persistence.reports.facts import CHANGED, FACTS
 from commerce_agent.infrastructure.persistence.reports.order_facts import (
     ORDER_FIGURES,

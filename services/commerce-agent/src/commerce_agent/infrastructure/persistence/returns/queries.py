@@ -14,7 +14,7 @@ from commerce_agent.domain.value_objects.ids import (
     ReturnId,
     TicketId,
 )
-from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.orders.queries import of_test_order

@@ -27,7 +27,7 @@ from commerce_agent.domain.entities.member import (
     MemberNotFound,
 )
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Role, Visibility
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,

@@ -17,13 +17,13 @@ from commerce_agent.domain.entities.tenant import (
     TenantStatus,
 )
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
-from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
+from commerce_agent.domain.value_objects.customers.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.domain.value_objects.pricing import Percent, TaxRule
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
-from commerce_agent.domain.value_objects.role import Right
-from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.domain.value_objects.tenants.locale import Language
+from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,

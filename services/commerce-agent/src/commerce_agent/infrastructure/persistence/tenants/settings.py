@@ -16,7 +16,7 @@ from commerce_agent.domain.value_objects.payments import (
     PaymentSettings,
 )
 from commerce_agent.domain.value_objects.pricing import Percent
-from commerce_agent.domain.value_objects.service_rules import ServiceRules, Shift, SlaTarget
+from commerce_agent.domain.value_objects.tenants.service_rules import ServiceRules, Shift, SlaTarget
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit

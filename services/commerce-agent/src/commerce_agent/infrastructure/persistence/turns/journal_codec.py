@@ -23,8 +23,8 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.replies import Question, TurnFacts
-from commerce_agent.domain.value_objects.selling import Recap
 from shared.channels.choices import Choices
 from shared.kernel.cart import Cart
 

@@ -28,8 +28,8 @@ from commerce_agent.domain.services.text.message_text import as_typed
 from commerce_agent.domain.services.turn_rules import REPLY_LIMIT_WINDOW
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId, TurnId
+from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.selling import Recap
 from commerce_agent.infrastructure.persistence.delivery import to_delivery
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant

@@ -13,8 +13,8 @@ import structlog
 from pydantic import SecretStr
 
 from commerce_agent.domain.entities.member import BadEmail, email_key
-from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.role import Right, Role, Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.locale import Language
+from commerce_agent.domain.value_objects.tenants.role import Right, Role, Viewer, Visibility
 from gateway.application.ports.auth import Account, LoginAttempt, Membership, Session, Sessions
 from gateway.application.services.auth.one_time_codes import OneTimeCodes
 from gateway.application.services.auth.passwords import Passwords

@@ -17,8 +17,8 @@ from commerce_agent.domain.entities.member import (
 )
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.role import Role, Visibility
+from commerce_agent.domain.value_objects.tenants.locale import Language
+from commerce_agent.domain.value_objects.tenants.role import Role, Visibility
 from gateway.application.ports.auth import PasswordLinkStore, Sessions
 from gateway.application.services.auth.staff import (
     StaffService,

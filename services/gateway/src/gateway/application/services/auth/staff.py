@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.member import LastOwner, Member, email_key, normalize_email
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Right, Role, Visibility
 from gateway.application.ports.auth import Accounts
 from gateway.application.services.auth.passwords import Passwords
 from gateway.domain.entities.api_key import Caller, Scope

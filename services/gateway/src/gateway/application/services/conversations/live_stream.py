@@ -14,7 +14,7 @@ from uuid import UUID
 import orjson
 
 from commerce_agent.application.ports.conversations.participants import shop_topic
-from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.domain.value_objects.tenants.role import Viewer
 from gateway.application.ports.event_stream import EventStream, StreamCursor, StreamEvent
 from gateway.application.services.conversations.presence import DRAFT, PRESENCE
 from gateway.domain.entities.api_key import Caller, Scope

@@ -25,7 +25,7 @@ from commerce_agent.domain.services.customer_texts.payments import payment_instr
 from commerce_agent.domain.services.customer_texts.products import product_text
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.application.services.whatsapp.sending import only_active_channel
 from gateway.domain.entities.api_key import Caller
 from shared.kernel.clock import Clock

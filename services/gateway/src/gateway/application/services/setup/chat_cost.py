@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Final
 
-from commerce_agent.domain.value_objects.cost_rates import CostRates
+from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
 from llm_worker.domain.value_objects.prices import Prices, TokenUsage
 from shared.kernel.money import Money
 

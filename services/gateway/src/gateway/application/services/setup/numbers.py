@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from pydantic import SecretStr
 
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.domain.entities.channel import (
+from commerce_agent.domain.entities.channels.channel import (
     Channel,
     ChannelKind,
     hosted_session_prefix,

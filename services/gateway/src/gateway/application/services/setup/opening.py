@@ -12,10 +12,10 @@ from typing import Final
 
 from commerce_agent.application.services.channels.channel_service import new_webhook_secret
 from commerce_agent.application.services.channels.secrets import WEBHOOK_SECRET, ChannelSecrets
-from commerce_agent.domain.entities.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.member import Member, normalize_email
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.domain.value_objects.text import line
 from gateway.application.ports.auth import Accounts
 from gateway.application.ports.setup import SetupStore

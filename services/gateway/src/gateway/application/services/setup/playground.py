@@ -4,7 +4,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.domain.entities.channel import (
+from commerce_agent.domain.entities.channels.channel import (
     PLAYGROUND_SESSION,
     Channel,
     ChannelKind,

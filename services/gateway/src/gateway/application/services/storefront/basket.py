@@ -9,11 +9,11 @@ from typing import Final, NamedTuple, TypeAlias
 from uuid import UUID
 
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, choose_options
 from commerce_agent.domain.services.customer_texts.storefront import item_name, option_name
-from commerce_agent.domain.services.option_choice import OptionRequest, choose_options
+from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
+from commerce_agent.domain.value_objects.catalogue.prices import price_for
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.options import ChosenOption
-from commerce_agent.domain.value_objects.quantity_prices import price_for
 from shared.kernel.cart import MAX_CART_ITEMS, CartItem
 from shared.kernel.errors import Invalid
 from shared.kernel.money import Money

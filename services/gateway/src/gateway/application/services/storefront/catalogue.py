@@ -11,7 +11,7 @@ from commerce_agent.application.queries.product_queries import ProductQueries, P
 from commerce_agent.application.queries.storefront_queries import StorefrontQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.tenants import TenantService
-from commerce_agent.domain.entities.channel import ChannelState
+from commerce_agent.domain.entities.channels.channel import ChannelState
 from commerce_agent.domain.entities.tenant import Tenant, TenantNotFound, TenantStatus
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.application.services.storefront.limits import RateLimit, Slots

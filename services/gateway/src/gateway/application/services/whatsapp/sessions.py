@@ -10,8 +10,8 @@ from pydantic import SecretStr
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.application.tasks import repair_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel, ChannelState
-from commerce_agent.domain.value_objects.phone import parse_phone
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
+from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from gateway.application.public_urls import PublicAddresses
 from shared.kernel.errors import Conflict, Detail
 from shared.kernel.ids import ChannelId, TenantId

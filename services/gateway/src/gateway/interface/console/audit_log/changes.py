@@ -10,7 +10,7 @@ from babel.dates import get_day_names
 from babel.units import format_unit
 
 from commerce_agent.application.services.reports.figures import Dollars
-from commerce_agent.domain.value_objects.cost_rates import USD, CostRates
+from commerce_agent.domain.value_objects.reports.cost_rates import USD, CostRates
 from gateway.domain.entities.audit_entry import AuditEntry
 from gateway.interface.console.audit_log.labels import FIELDS, VALUES
 from gateway.interface.console.settings.notifications import LABELS

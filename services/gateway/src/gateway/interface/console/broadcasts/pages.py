@@ -12,8 +12,8 @@ from commerce_agent.domain.entities.broadcast import BadStartTime, Broadcast, No
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.services.broadcasts.limits import sending_limits
 from commerce_agent.domain.services.intents.keywords import SUBSCRIBE_KEYWORD
+from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.ids import BroadcastId
-from commerce_agent.domain.value_objects.phone import BadPhone
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.broadcasts.editor import list_numbers
 from gateway.interface.console.broadcasts.texts import TEXTS

@@ -6,7 +6,7 @@ from starlette.datastructures import FormData, UploadFile
 
 from commerce_agent.domain.entities.product import MAX_IMAGES
 from commerce_agent.domain.services.imports.cells import read_grams
-from commerce_agent.domain.value_objects.quantity_prices import MAX_QUANTITY_PRICES, QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.prices import MAX_QUANTITY_PRICES, QuantityPrice
 from gateway.application.services.product_images import InvalidProductImage
 from gateway.interface.console.forms import FieldError, errors_on, parse_count, parse_money
 from gateway.interface.console.view import View

@@ -10,11 +10,11 @@ from starlette.datastructures import FormData
 
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.variants import GridEdit, VariantChange, VariantService
+from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.entities.variant import Variant, VariantDraft
+from commerce_agent.domain.services.catalogue.variant_grid import Cell, axes_on_sale, grid_of
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.variant_grid import Cell, axes_on_sale, grid_of
-from commerce_agent.domain.value_objects.axes import MAX_AXES, Axis, validate_axes
+from commerce_agent.domain.value_objects.catalogue.axes import MAX_AXES, Axis, validate_axes
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope

@@ -6,8 +6,12 @@ from typing import Annotated
 from fastapi import Form, Response
 from starlette.datastructures import FormData
 
+from commerce_agent.domain.value_objects.catalogue.options import (
+    MAX_CHOICES,
+    OptionChoice,
+    OptionGroup,
+)
 from commerce_agent.domain.value_objects.ids import ProductId
-from commerce_agent.domain.value_objects.options import MAX_CHOICES, OptionChoice, OptionGroup
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
 from gateway.interface.console.routing import console_router

@@ -7,8 +7,8 @@ from fastapi import Form, Response
 from pydantic import Field, Json, TypeAdapter
 
 from commerce_agent.application.services.variants import VariantChange, VariantService
-from commerce_agent.domain.services.price_warnings import PriceWarning, price_warning
-from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
+from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, Question, Undo, done

@@ -15,9 +15,9 @@ from commerce_agent.application.queries.follow_up_queries import FollowUpFilter,
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.variants import VariantChange, VariantService
+from commerce_agent.domain.entities.catalogue.errors import BadProduct, SkuTaken
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.entities.product_errors import BadProduct, SkuTaken
-from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.imports.cells import make_sku
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId

@@ -10,9 +10,9 @@ from pydantic import Field, NaiveDatetime
 from commerce_agent.application.ports.delivery import NotTrackable
 from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer
+from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.delivery import BadDelivery, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.phone import BadPhone
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, errors_on
 from gateway.interface.console.routing import console_router

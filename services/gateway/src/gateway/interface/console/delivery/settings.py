@@ -20,8 +20,8 @@ from commerce_agent.domain.services.delivery.rules import (
     UnknownPlace,
     Zone,
 )
+from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
-from commerce_agent.domain.value_objects.phone import BadPhone
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on, parse_money

@@ -8,13 +8,13 @@ from pydantic import Field
 
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
 from commerce_agent.domain.services.customer_texts import follow_ups as texts
-from commerce_agent.domain.value_objects.contact import QuietHours
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.follow_up_rules import (
     BadFollowUpDelay,
     FollowUpKind,
     FollowUpRule,
 )
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on

@@ -11,9 +11,9 @@ from commerce_agent.application.queries.conversation_queries import Conversation
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.notifications.send import NothingToSend
 from commerce_agent.domain.entities.customer import RecipientOptedOut
+from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.phone import BadPhone
 from gateway.application.services.conversations.outreach import ChatOfColleague, Outreach
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope

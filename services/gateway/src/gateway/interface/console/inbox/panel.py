@@ -12,8 +12,8 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken
 from commerce_agent.domain.entities.ticket import IllegalTicketTransition, TicketDraft, TicketLinks
+from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.ids import LabelId, TicketId
-from commerce_agent.domain.value_objects.phone import BadPhone
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 from gateway.crm.dependencies import Service

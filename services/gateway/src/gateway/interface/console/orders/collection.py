@@ -11,9 +11,9 @@ from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.receipts import BadReceipt
-from commerce_agent.domain.entities.payment_proof import ProofStatus
+from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.voucher import VoucherRefused
-from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountTooLow
+from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service

@@ -15,11 +15,14 @@ from commerce_agent.application.services.orders.correction_pricing import Shippi
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import CorrectedOrder, Correction
 from commerce_agent.domain.entities.order import Order, RecapOutdated
-from commerce_agent.domain.services.order_corrections import corrected_delivery, require_correctable
-from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.services.orders.corrections import (
+    corrected_delivery,
+    require_correctable,
+)
+from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
-from commerce_agent.domain.value_objects.phone import BadPhone
-from commerce_agent.domain.value_objects.role import Right
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope

@@ -15,9 +15,10 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
 from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order, RecapOutdated
-from commerce_agent.domain.services.option_choice import OptionRequest
-from commerce_agent.domain.services.order_changes import is_changeable, require_changeable
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
+from commerce_agent.domain.services.orders.changes import is_changeable, require_changeable
 from commerce_agent.domain.services.pricing import LocationNeeded, TooFar
+from commerce_agent.domain.value_objects.customers.phone import BadPhone, parse_phone
 from commerce_agent.domain.value_objects.delivery import (
     PICK_UP,
     BadLocation,
@@ -29,7 +30,6 @@ from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.orders import DeliveryDetailsForm, details_of
 from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on

@@ -19,13 +19,13 @@ from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.payments.corrections import can_reverse
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.deposits import is_rest_overdue
-from commerce_agent.domain.services.order_changes import is_changeable
-from commerce_agent.domain.services.order_corrections import is_correctable
+from commerce_agent.domain.services.orders.changes import is_changeable
+from commerce_agent.domain.services.orders.corrections import is_correctable
+from commerce_agent.domain.services.payments.deposits import is_rest_overdue
 from commerce_agent.domain.services.returns import returnable
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.role import Right
+from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind

@@ -12,7 +12,7 @@ from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.application.services.payments.escalations import OPENED_BY, issue_of
 from commerce_agent.domain.entities.payment import BadRefund, Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, TicketId
-from commerce_agent.domain.value_objects.role import Right
+from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.cash_book import cash_book_values
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money

@@ -1,7 +1,7 @@
 """The photos beside an order's lines."""
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.value_objects.axes import image_of
+from commerce_agent.domain.value_objects.catalogue.axes import image_of
 from commerce_agent.domain.value_objects.ids import VariantId
 from gateway.interface.console.view import View
 

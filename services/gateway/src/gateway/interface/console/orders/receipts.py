@@ -17,7 +17,7 @@ from commerce_agent.application.services.payments.manual_payments import ManualP
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.entities.payment import BadApplication
 from commerce_agent.domain.entities.voucher import VoucherRefused
-from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountTooLow
+from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.text import BadText

@@ -16,7 +16,7 @@ from commerce_agent.application.services.payments.receipts import BadReceipt, ac
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountTooLow
+from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod

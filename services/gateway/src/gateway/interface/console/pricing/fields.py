@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.pricing import (
     StaffDiscount,
     StaffShippingFee,
 )
-from commerce_agent.domain.value_objects.role import Right
+from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.view import View

@@ -7,7 +7,7 @@ from fastapi import Form, Response
 from commerce_agent.domain.entities.voucher import VoucherNotFound, VoucherRefused
 from commerce_agent.domain.services.staff_adjustments import DiscountTooLarge
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.role import Right
+from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.pricing.fields import (

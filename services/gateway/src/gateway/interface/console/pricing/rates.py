@@ -7,7 +7,7 @@ from fastapi import Form, Response
 
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.services.imports.cells import bare_number, possible_values
-from commerce_agent.domain.value_objects.cost_rates import BadRate, CostRates
+from commerce_agent.domain.value_objects.reports.cost_rates import BadRate, CostRates
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on

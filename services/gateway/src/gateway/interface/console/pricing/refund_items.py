@@ -13,7 +13,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.refund_shares import quote_refund, refundable
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.pricing import RefundItems
-from commerce_agent.domain.value_objects.role import Right
+from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router

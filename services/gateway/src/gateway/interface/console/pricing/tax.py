@@ -5,8 +5,8 @@ from typing import Annotated
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.domain.value_objects.locale import minor_digits
 from commerce_agent.domain.value_objects.pricing import TaxRule
+from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on

@@ -7,7 +7,7 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
-from commerce_agent.domain.value_objects.phone import BadPhone
+from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import after_step

@@ -13,7 +13,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     NotificationKind,
     examples_for,
 )
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from commerce_agent.domain.entities.member import AlreadyMember, BadEmail, Member
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.role import Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Right, Role, Visibility
 from gateway.application.services.auth.password_links import IssuedLink
 from gateway.application.services.auth.staff import StaffService
 from gateway.application.services.auth.two_factor import TwoFactor

@@ -10,7 +10,7 @@ from pydantic import Field
 
 from commerce_agent.application.services.tenants import AiBehaviour, TenantService
 from commerce_agent.domain.entities.tenant import Tenant, Tone
-from commerce_agent.domain.value_objects.cost_rates import USD, CostRates
+from commerce_agent.domain.value_objects.reports.cost_rates import USD, CostRates
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.services.llm.configs import BadCheckingModel, choose_checking_model
 from gateway.application.services.setup.chat_cost import cost_of_100_chats

@@ -7,7 +7,11 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.services.channels.cloud_numbers import BadPin
-from commerce_agent.domain.entities.channel import BadChannel, ChannelKind, ChannelNameTaken
+from commerce_agent.domain.entities.channels.channel import (
+    BadChannel,
+    ChannelKind,
+    ChannelNameTaken,
+)
 from gateway.application.public_urls import PublicAddresses
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on

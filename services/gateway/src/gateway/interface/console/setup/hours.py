@@ -9,7 +9,12 @@ from fastapi import Form, Response
 from starlette.datastructures import FormData
 
 from commerce_agent.domain.services.customer_texts.hours import holiday_periods
-from commerce_agent.domain.value_objects.service_rules import Opening, Shift, openings_of, week_of
+from commerce_agent.domain.value_objects.tenants.service_rules import (
+    Opening,
+    Shift,
+    openings_of,
+    week_of,
+)
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router

@@ -11,8 +11,12 @@ from fastapi import Form, Response
 from fastapi.responses import RedirectResponse
 from pydantic import Field
 
-from commerce_agent.domain.entities.channel import BadChannel, ChannelKind, ChannelNameTaken
-from commerce_agent.domain.value_objects.phone import BadPhone
+from commerce_agent.domain.entities.channels.channel import (
+    BadChannel,
+    ChannelKind,
+    ChannelNameTaken,
+)
+from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router

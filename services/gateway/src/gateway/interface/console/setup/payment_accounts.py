@@ -8,7 +8,7 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused
-from commerce_agent.domain.entities.payment_account import BadPaymentAccount
+from commerce_agent.domain.entities.payments.account import BadPaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from gateway.domain.entities.api_key import Scope

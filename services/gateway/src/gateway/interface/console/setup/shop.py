@@ -7,7 +7,7 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.domain.entities.tenant import BadLink, UnknownTimezone
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, errors_on
 from gateway.interface.console.routing import console_router

@@ -22,7 +22,7 @@ from commerce_agent.domain.entities.shipment import (
     quoted_service,
 )
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, NoShippingRate
-from commerce_agent.domain.services.packing import packing_hold
+from commerce_agent.domain.services.shipments.packing import packing_hold
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope

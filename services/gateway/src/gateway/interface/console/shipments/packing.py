@@ -9,7 +9,7 @@ from pydantic import Field
 from commerce_agent.application.queries.packing_queries import PackingGroup, PackingQueries
 from commerce_agent.application.services.shipments.packing import PackingService, StepOutcome
 from commerce_agent.domain.entities.shipment import Shipment
-from commerce_agent.domain.services.packing import is_packable, packing_hold, pick_list
+from commerce_agent.domain.services.shipments.packing import is_packable, packing_hold, pick_list
 from commerce_agent.domain.value_objects.ids import OrderId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope

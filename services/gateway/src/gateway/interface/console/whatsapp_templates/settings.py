@@ -7,7 +7,7 @@ from pydantic import Field
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.services.whatsapp_templates import WhatsAppTemplateService
-from commerce_agent.domain.entities.whatsapp_template import (
+from commerce_agent.domain.entities.channels.template import (
     BadTemplateName,
     TemplateCategory,
     UnfitForNotification,
@@ -19,7 +19,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     UnknownPlaceholder,
 )
 from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
-from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.whatsapp_templates import (
     MAX_BUTTONS,
     BadTemplateVariable,

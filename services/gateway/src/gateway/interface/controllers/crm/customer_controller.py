@@ -12,7 +12,7 @@ from commerce_agent.application.queries.customer_queries import (
     TimelineKind,
 )
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.domain.value_objects.contact import MarketingConsent
+from commerce_agent.domain.value_objects.customers.contact import MarketingConsent
 from commerce_agent.domain.value_objects.ids import CustomerId
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Caller, Scope

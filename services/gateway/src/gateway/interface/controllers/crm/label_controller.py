@@ -13,7 +13,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import PageOf, expected_version, set_etag
-from gateway.interface.schemas.labels import (
+from gateway.interface.schemas.helpdesk.labels import (
     AppliedLabelResponse,
     BatchApply,
     BatchUndo,

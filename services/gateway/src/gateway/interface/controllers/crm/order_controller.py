@@ -13,7 +13,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.role import Right
+from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind

@@ -29,8 +29,8 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
+from gateway.interface.schemas.helpdesk.service import ServiceBody
 from gateway.interface.schemas.orders import SellingBody
-from gateway.interface.schemas.service import ServiceBody
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 

@@ -9,7 +9,7 @@ from commerce_agent.application.services.payments.payment_account_service import
     PaymentAccountProbe,
     PaymentAccountService,
 )
-from commerce_agent.domain.entities.payment_account import PaymentAccount
+from commerce_agent.domain.entities.payments.account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from gateway.application.public_urls import PublicAddresses

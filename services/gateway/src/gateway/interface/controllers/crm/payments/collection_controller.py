@@ -9,7 +9,7 @@ from pydantic import Field
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_checks import ProofOverview
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.payment_proof import ProofNotFound, ProofStatus
+from commerce_agent.domain.entities.payments.proof import ProofNotFound, ProofStatus
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Right, Scope

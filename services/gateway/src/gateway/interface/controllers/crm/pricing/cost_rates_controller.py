@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends
 from pydantic import BaseModel, Field
 
 from commerce_agent.application.services.tenants import TenantService
-from commerce_agent.domain.value_objects.cost_rates import RATE_NAMES, CostRates
+from commerce_agent.domain.value_objects.reports.cost_rates import RATE_NAMES, CostRates
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute

@@ -12,7 +12,7 @@ from commerce_agent.application.services.shipments.packing import (
     PackingService,
     StepOutcome,
 )
-from commerce_agent.domain.services.packing import packing_hold, pick_list
+from commerce_agent.domain.services.shipments.packing import packing_hold, pick_list
 from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope

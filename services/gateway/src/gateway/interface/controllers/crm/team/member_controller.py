@@ -13,7 +13,7 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.common import read_fields
-from gateway.interface.schemas.members import (
+from gateway.interface.schemas.team.members import (
     ListedMember,
     MemberCreate,
     MemberResponse,

@@ -18,7 +18,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.fresh_caller import FRESH_CALLER
-from gateway.interface.schemas.members import (
+from gateway.interface.schemas.team.members import (
     AgentRightsResponse,
     AgentRightsUpdate,
     Availability,

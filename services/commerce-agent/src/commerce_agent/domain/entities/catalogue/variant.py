@@ -1,0 +1,200 @@
+"""A product's variant, with its price and stock."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import pairwise
+
+from commerce_agent.domain.entities.catalogue.errors import BadProduct, StockNotTracked
+from commerce_agent.domain.value_objects.catalogue.prices import MAX_QUANTITY_PRICES, QuantityPrice
+from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.tenants.locale import currency as read_currency
+from commerce_agent.domain.value_objects.text import line, optional_line
+from shared.kernel import limits
+from shared.kernel.errors import Detail
+from shared.kernel.ids import new_id
+from shared.kernel.money import CurrencyMismatch, Money
+
+MAX_PRICE = 10**12
+"""In minor units. A higher price is assumed to be a typing error."""
+MAX_STOCK = 10**9
+MAX_WEIGHT_GRAMS = 10**6
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VariantDraft:
+    """Unvalidated input for a variant."""
+
+    sku: str
+    price: Money
+    name: str = ""
+    on_hand: int = 0
+    attributes: Mapping[str, str] = field(default_factory=dict)
+    active: bool = True
+    weight_grams: int = 0
+    track_stock: bool = True
+    low_stock_at: int | None = None
+    cost: Money | None = None
+    quantity_prices: Sequence[QuantityPrice] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Variant:
+    """One size, flavour or packaging of a product: the unit that is priced, stocked and sold."""
+
+    id: VariantId
+    sku: str
+    name: str
+    """Empty for a product with only one variant."""
+    price: Money
+    on_hand: int = 0
+    reserved: int = 0
+    """Units reserved for confirmed orders and approved exchanges. Only they change it."""
+    attributes: Mapping[str, str] = field(default_factory=dict)
+    active: bool = True
+    weight_grams: int = 0
+    """The packed weight of one unit; 0 for the shop's default."""
+    track_stock: bool = True
+    """False for goods that are made to order: they have no count and never sell out."""
+    low_stock_at: int | None = None
+    """The available units at which staff are alerted. ``None`` if the shop's limit applies."""
+    cost: Money | None = None
+    """What one unit costs the shop. Customers and the model never see it."""
+    quantity_prices: tuple[QuantityPrice, ...] = ()
+
+    @classmethod
+    def create(cls, draft: VariantDraft, *, currency: str) -> "Variant":
+        """Raises `BadProduct`, `BadText`, `CurrencyMismatch`."""
+        return cls(
+            id=VariantId(new_id()),
+            sku=_sku(draft.sku),
+            name=draft.name,
+            price=validate_price(draft.price, currency),
+            on_hand=validate_stock(draft.on_hand) if draft.track_stock else 0,
+            attributes=draft.attributes,
+            active=draft.active,
+            weight_grams=draft.weight_grams,
+            track_stock=draft.track_stock,
+            low_stock_at=draft.low_stock_at,
+            cost=draft.cost,
+            quantity_prices=tuple(draft.quantity_prices),
+        ).validated()
+
+    def validated(self) -> "Variant":
+        """Check and normalize what `Product.change_variant` may change. Raises as `create` does."""
+        currency = self.price.currency
+        return replace(
+            self,
+            name=optional_line(self.name, field="variant name", longest=limits.VARIANT_NAME),
+            attributes=_attributes(self.attributes),
+            weight_grams=_weight(self.weight_grams),
+            low_stock_at=self.low_stock_at and validate_stock(self.low_stock_at),
+            cost=None if self.cost is None else validate_price(self.cost, currency),
+            quantity_prices=_quantity_prices(self.quantity_prices, currency),
+        )
+
+    def copy(self) -> VariantDraft:
+        """Return a draft with the same price and terms, but without a SKU or stock."""
+        return VariantDraft(
+            sku="",
+            name=self.name,
+            price=self.price,
+            attributes=self.attributes,
+            active=self.active,
+            weight_grams=self.weight_grams,
+            track_stock=self.track_stock,
+            low_stock_at=self.low_stock_at,
+            cost=self.cost,
+            quantity_prices=self.quantity_prices,
+        )
+
+    @property
+    def stock(self) -> int:
+        """Units available for sale."""
+        return self.on_hand - self.reserved
+
+    @property
+    def in_stock(self) -> bool:
+        return self.has(1)
+
+    @property
+    def is_available(self) -> bool:
+        return self.active and self.in_stock
+
+    def has(self, units: int) -> bool:
+        """Check whether the stock covers that many units."""
+        return not self.track_stock or self.stock >= units
+
+    def require_tracked(self) -> None:
+        """Raises `StockNotTracked`."""
+        if not self.track_stock:
+            raise StockNotTracked(
+                Detail("%(sku)s is made to order, so it has no stock count", sku=self.sku)
+            )
+
+
+_SKU = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/-]*")
+
+
+def _sku(text: str) -> str:
+    sku = text.strip()
+    if len(sku) > limits.SKU or not _SKU.fullmatch(sku):
+        raise BadProduct(
+            Detail("a SKU must be 1 to %(limit)s letters, digits or . _ / -", limit=limits.SKU)
+        )
+    return sku
+
+
+def validate_price(price: Money, currency: str) -> Money:
+    if read_currency(price.currency) != currency:
+        raise CurrencyMismatch(
+            Detail(
+                "this shop's currency is %(currency)s, not %(other)s",
+                currency=currency,
+                other=price.currency,
+            )
+        )
+    if not 0 <= price.amount <= MAX_PRICE:
+        raise BadProduct("a price must not be negative or have more than 12 digits")
+    return price
+
+
+def validate_stock(number: int) -> int:
+    if not 0 <= number <= MAX_STOCK:
+        raise BadProduct("stock must be between 0 and one billion")
+    return number
+
+
+def _weight(grams: int) -> int:
+    if not 0 <= grams <= MAX_WEIGHT_GRAMS:
+        raise BadProduct("a weight must be between 0 and 1000 kg")
+    return grams
+
+
+def _attributes(given: Mapping[str, str]) -> dict[str, str]:
+    if len(given) > limits.ATTRIBUTES:
+        raise BadProduct(
+            Detail("a variant has at most %(limit)s attributes", limit=limits.ATTRIBUTES)
+        )
+    return {
+        line(name, field="attribute name", longest=limits.ATTRIBUTE_NAME): optional_line(
+            value, field="attribute", longest=limits.ATTRIBUTE_VALUE
+        )
+        for name, value in given.items()
+    }
+
+
+def _quantity_prices(given: Sequence[QuantityPrice], currency: str) -> tuple[QuantityPrice, ...]:
+    steps = tuple(sorted(given, key=lambda step: step.min_quantity))
+    if len(steps) > MAX_QUANTITY_PRICES:
+        raise BadProduct(
+            Detail("a variant has at most %(limit)s quantity prices", limit=MAX_QUANTITY_PRICES)
+        )
+    for step in steps:
+        validate_price(step.price, currency)
+        if not 2 <= step.min_quantity <= MAX_STOCK:
+            raise BadProduct("a quantity price starts at 2 units or more")
+    for fewer, more in pairwise(steps):
+        if fewer.min_quantity == more.min_quantity or more.price.amount >= fewer.price.amount:
+            raise BadProduct("each larger quantity must have a lower price")
+    return steps

@@ -1,0 +1,372 @@
+"""Channel entity: a shop's WhatsApp number, real or simulated."""
+
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from datetime import datetime
+from enum import StrEnum
+from ipaddress import ip_address
+from urllib.parse import urlsplit
+
+from commerce_agent.domain.events.tenant_events import (
+    ChannelAdded,
+    ChannelSecretRotated,
+    ChannelStateChanged,
+    ChannelUpdated,
+)
+from commerce_agent.domain.value_objects.customers.phone import Phone
+from commerce_agent.domain.value_objects.text import line
+from shared.channels.capabilities import Capabilities, capabilities_of
+from shared.channels.capabilities import ChannelKind as ChannelKind
+from shared.kernel import limits
+from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
+from shared.kernel.events import Aggregate
+from shared.kernel.ids import ChannelId, TenantId
+
+PLAYGROUND_SESSION = "playground"
+"""The session name of a test channel that a shop got later, for trying its AI."""
+
+
+class ChannelNotFound(NotFound):
+    code = "channel_not_found"
+    message = "There is no such channel."
+
+
+class ChannelNameTaken(Conflict):
+    code = "channel_name_taken"
+    message = "Another channel of this shop has this name."
+
+
+class BadChannel(Invalid):
+    code = "bad_channel"
+    message = "The channel settings are not valid."
+
+
+class ChannelState(StrEnum):
+    """WAHA session status in lower case. Unrecognized values map to ``unknown``."""
+
+    UNKNOWN = "unknown"
+    STARTING = "starting"
+    SCAN_QR_CODE = "scan_qr_code"
+    PASSKEY_REQUIRED = "passkey_required"
+    PASSKEY_CONFIRMATION_REQUIRED = "passkey_confirmation_required"
+    WORKING = "working"
+    FAILED = "failed"
+    STOPPED = "stopped"
+
+    @classmethod
+    def _missing_(cls, value: object) -> "ChannelState":
+        lowered = str(value).lower()
+        return next((state for state in cls if state.value == lowered), cls.UNKNOWN)
+
+
+@dataclass(eq=False, kw_only=True)
+class Channel(Aggregate):
+    """A WhatsApp number that customers write to. Secrets are held only in encrypted form."""
+
+    id: ChannelId
+    tenant_id: TenantId
+    kind: ChannelKind
+    name: str
+    session: str
+    """The WAHA session name, or Meta's phone number id."""
+    webhook_secret_ciphertext: bytes = field(repr=False)
+    """The key of the webhook signature: one that the platform generated, or Meta's app secret."""
+    previous_webhook_secret_ciphertext: bytes | None = field(default=None, repr=False)
+    """Also accepted until the secret rotation ends."""
+    api_key_ciphertext: bytes | None = field(default=None, repr=False)
+    """WAHA's API key, or Meta's access token."""
+    base_url: str | None = None
+    state: ChannelState = ChannelState.UNKNOWN
+    phone: Phone | None = None
+    active: bool = True
+    version: int = 1
+    restored_at: datetime | None = None
+    """Time of the last backup restore. The old installation may have answered earlier messages."""
+    is_test: bool = False
+    """True for a simulator in which the shop tries itself out. Its orders are test orders."""
+    business_account_id: str | None = None
+    verify_token_ciphertext: bytes | None = field(default=None, repr=False)
+    webhook_verified_at: datetime | None = None
+    """When Meta first confirmed the webhook with the current verify token."""
+    problem: str | None = None
+    """The reason for the state ``failed``, if the provider gave one."""
+    problem_detail: str | None = None
+    """The provider's explanation."""
+    problem_until: datetime | None = None
+    """When a restriction expires."""
+    only_templates_fail: bool = False
+    """True if no reply has shown the problem. Meta can block templates while replies go out."""
+    state_as_of: datetime | None = None
+    """The time of the last failure or recovery. Older evidence does not change the state."""
+    messaging_limit: int | None = None
+    """How many customers Meta lets the business write to first in 24 hours, once it is read."""
+
+    @classmethod
+    def create(
+        cls,
+        *,
+        channel_id: ChannelId,
+        tenant_id: TenantId,
+        kind: ChannelKind,
+        name: str,
+        session: str,
+        webhook_secret_ciphertext: bytes,
+        at: datetime,
+        base_url: str | None = None,
+        api_key_ciphertext: bytes | None = None,
+        is_test: bool = False,
+        business_account_id: str | None = None,
+        verify_token_ciphertext: bytes | None = None,
+    ) -> "Channel":
+        """Create a channel. The caller generates the id because the secrets are encrypted for it.
+
+        Raises:
+            BadChannel: a setting that the kind needs is missing or invalid.
+            BadText: the name is invalid.
+        """
+        if kind is ChannelKind.WAHA and not base_url:
+            raise BadChannel("a WAHA channel needs a base_url")
+        channel = cls(
+            id=channel_id,
+            tenant_id=tenant_id,
+            kind=kind,
+            name=line(name, field="name", longest=limits.CHANNEL_NAME),
+            session=_session(session),
+            webhook_secret_ciphertext=webhook_secret_ciphertext,
+            api_key_ciphertext=api_key_ciphertext,
+            base_url=_base_url(base_url) if base_url else None,
+            # A simulated number needs no pairing.
+            state=ChannelState.WORKING if kind is ChannelKind.SIMULATOR else ChannelState.UNKNOWN,
+            is_test=is_test and kind is ChannelKind.SIMULATOR,
+            business_account_id=business_account_id,
+            verify_token_ciphertext=verify_token_ciphertext,
+        )
+        channel._check_account()
+        channel._record(
+            ChannelAdded(
+                tenant_id=tenant_id, occurred_at=at, channel_id=channel_id, kind=kind.value
+            )
+        )
+        return channel
+
+    @property
+    def capabilities(self) -> Capabilities:
+        return capabilities_of(self.kind)
+
+    @property
+    def is_hosted(self) -> bool:
+        """True if it runs on the platform's WAHA server, whose key the shop does not know."""
+        return self.session.startswith(hosted_session_prefix(self.tenant_id))
+
+    def is_named(self, session: str) -> bool:
+        """Check whether an event with this session, number id or account id is for this channel."""
+        return session in (self.session, self.business_account_id)
+
+    def update(
+        self,
+        *,
+        at: datetime,
+        name: str | None = None,
+        session: str | None = None,
+        base_url: str | None = None,
+        api_key_ciphertext: bytes | None = None,
+        active: bool | None = None,
+        business_account_id: str | None = None,
+        webhook_secret_ciphertext: bytes | None = None,
+        verify_token_ciphertext: bytes | None = None,
+    ) -> None:
+        """Update the given fields; ``None`` leaves a field unchanged. Raises `BadChannel`."""
+        wanted = {
+            "name": None if name is None else line(name, field="name", longest=limits.CHANNEL_NAME),
+            "session": None if session is None else _session(session),
+            "base_url": None if base_url is None else _base_url(base_url),
+            "api_key_ciphertext": api_key_ciphertext,
+            "active": active,
+            "business_account_id": business_account_id,
+            "webhook_secret_ciphertext": webhook_secret_ciphertext,
+            "verify_token_ciphertext": verify_token_ciphertext,
+        }
+        changes = {
+            field: value
+            for field, value in wanted.items()
+            if value is not None and value != getattr(self, field)
+        }
+        if self.is_hosted and api_key_ciphertext is None and changes.keys() & _ADDRESS_FIELDS:
+            # the platform's key must reach neither another server nor another shop's session
+            raise BadChannel("moving this number to another server or session needs an api_key")
+        if self.business_account_id and api_key_ciphertext is None and "base_url" in changes:
+            raise BadChannel("changing base_url needs the access_token again")
+        for changed, value in changes.items():
+            setattr(self, changed, value)
+        self._check_account()
+        if verify_token_ciphertext is not None:
+            self.webhook_verified_at = None
+        if changes:
+            fields = tuple(name.removesuffix("_ciphertext") for name in changes)
+            self._record(
+                ChannelUpdated(
+                    tenant_id=self.tenant_id, occurred_at=at, channel_id=self.id, fields=fields
+                )
+            )
+
+    def _check_account(self) -> None:
+        """Require Meta's ids and tokens on a Cloud API number, and on no other."""
+        if self.kind is not ChannelKind.WHATSAPP_CLOUD:
+            if self.business_account_id or self.verify_token_ciphertext:
+                raise BadChannel("Meta's ids and tokens belong to a whatsapp_cloud channel")
+            return
+        ids = {"phone_number_id": self.session, "business_account_id": self.business_account_id}
+        for name, value in ids.items():
+            if not _META_ID.fullmatch(value or ""):
+                raise BadChannel(
+                    Detail("%(name)s must be the digits that Meta shows", name=name), field=name
+                )
+        if self.api_key_ciphertext is None or self.verify_token_ciphertext is None:
+            raise BadChannel("a whatsapp_cloud channel needs an access_token and a verify_token")
+
+    def rotate_secret(self, *, new: bytes, previous: bytes, at: datetime) -> None:
+        """Switch to the ``new`` webhook secret and accept ``previous`` until `end_rotation`.
+
+        Each ciphertext is bound to its column, so the caller re-encrypts the old secret.
+
+        Raises:
+            BadChannel: the secret is Meta's.
+        """
+        if self.kind is ChannelKind.WHATSAPP_CLOUD:
+            raise BadChannel("Meta issues this channel's secret: update app_secret instead")
+        self.webhook_secret_ciphertext = new
+        self.previous_webhook_secret_ciphertext = previous
+        self._record(
+            ChannelSecretRotated(tenant_id=self.tenant_id, occurred_at=at, channel_id=self.id)
+        )
+
+    def end_rotation(self) -> None:
+        """Stop accepting the previous webhook secret."""
+        self.previous_webhook_secret_ciphertext = None
+
+    def fail(
+        self,
+        problem: str,
+        *,
+        as_of: datetime,
+        at: datetime,
+        detail: str | None = None,
+        until: datetime | None = None,
+        only_templates: bool = False,
+    ) -> None:
+        """Start an outage, or add to what is known about the current one."""
+        is_new = self.state is not ChannelState.FAILED
+        self.only_templates_fail = only_templates and (is_new or self.only_templates_fail)
+        self.problem_until = until or (None if is_new else self.problem_until)
+        self.problem_detail = detail
+        self.state_as_of = max(as_of, self.state_as_of or as_of)
+        self.report_state(ChannelState.FAILED, at=at, problem=problem)
+
+    def recover(self, *, as_of: datetime, at: datetime) -> None:
+        """Record that the number worked at ``as_of``, unless it has failed since."""
+        if self.state is ChannelState.FAILED:
+            if self.state_as_of is not None and as_of < self.state_as_of:
+                return
+            self.state_as_of = as_of
+        self.problem_detail, self.problem_until, self.only_templates_fail = None, None, False
+        self.report_state(ChannelState.WORKING, at=at)
+
+    def is_restricted(self, at: datetime) -> bool:
+        """Check whether the outage is a restriction that has not expired."""
+        return self.problem_until is not None and at < self.problem_until
+
+    def has_recovered_since(self, moment: datetime) -> bool:
+        is_later = self.state_as_of is not None and self.state_as_of > moment
+        return is_later and self.state is ChannelState.WORKING
+
+    def report_state(
+        self,
+        state: ChannelState,
+        *,
+        at: datetime,
+        phone: Phone | None = None,
+        problem: str | None = None,
+    ) -> None:
+        """Store the state that the provider reported and, if given, the number's ``phone``."""
+        self.problem = problem
+        if phone is not None:
+            self.phone = phone
+        if state is not self.state:
+            self.state = state
+            self._record(
+                ChannelStateChanged(
+                    tenant_id=self.tenant_id,
+                    occurred_at=at,
+                    channel_id=self.id,
+                    state=state.value,
+                )
+            )
+
+
+def hosted_session_prefix(tenant_id: TenantId) -> str:
+    """Return how the names of a shop's sessions on the platform's WAHA server begin."""
+    return f"shop-{tenant_id.hex}-"
+
+
+def was_made_by_setup(channels: Iterable[Channel]) -> bool:
+    """Check whether a shop with these channels was made through the set-up link."""
+    return any(channel.is_test and channel.session != PLAYGROUND_SESSION for channel in channels)
+
+
+_ADDRESS_FIELDS = frozenset({"session", "base_url"})
+_META_ID = re.compile(r"[0-9]{1,32}")
+_SESSION = re.compile(rf"[A-Za-z0-9_-]{{1,{limits.SESSION_NAME}}}")
+
+
+def _session(name: str) -> str:
+    if not _SESSION.fullmatch(name):
+        raise BadChannel(
+            Detail(
+                "a session name must be 1 to %(limit)s letters, digits, hyphens or underscores",
+                limit=limits.SESSION_NAME,
+            )
+        )
+    return name
+
+
+_PLAIN_ADDRESS = re.compile(rf"[!-~]{{1,{limits.BASE_URL}}}")
+_HOST_NAME = re.compile(r"[a-z0-9_](?:[a-z0-9_-]{0,61}[a-z0-9_])?(?:\.[a-z0-9_-]{1,63})*\.?")
+_NUMBER = re.compile(r"[0-9]+|0x[0-9a-f]*")
+
+
+def _base_url(address: str) -> str:
+    """Validate a base URL, accepting only forms that all URL parsers read the same way."""
+    if not _PLAIN_ADDRESS.fullmatch(address):
+        raise BadChannel(
+            Detail(
+                "base_url must be 1 to %(limit)s printable ASCII characters without spaces",
+                limit=limits.BASE_URL,
+            )
+        )
+    try:
+        parts = urlsplit(address)
+        host, _ = parts.hostname, parts.port
+    except ValueError as error:
+        raise BadChannel("base_url is not a valid URL") from error
+    if parts.scheme not in ("http", "https") or not host:
+        raise BadChannel("base_url must start with http:// or https:// and name a host")
+    if parts.username is not None or parts.query or parts.fragment:
+        raise BadChannel("base_url must not contain a user, query or fragment")
+    if not (_is_host_name(host) or _is_ip_address(host)):
+        raise BadChannel("base_url has an invalid host")
+    return address.rstrip("/")
+
+
+def _is_host_name(host: str) -> bool:
+    last = host.rstrip(".").rpartition(".")[2]
+    return _HOST_NAME.fullmatch(host) is not None and not _NUMBER.fullmatch(last)
+
+
+def _is_ip_address(host: str) -> bool:
+    """Accept standard notation only: some resolvers read 2130706433 as 127.0.0.1."""
+    try:
+        ip_address(host)
+    except ValueError:
+        return False
+    return "%" not in host

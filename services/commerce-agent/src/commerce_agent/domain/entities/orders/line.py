@@ -1,0 +1,144 @@
+"""The lines of an order."""
+
+import json
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from enum import StrEnum
+from typing import Any
+from uuid import uuid5
+
+from commerce_agent.domain.entities.orders.errors import NotForSale
+from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, choose_options
+from commerce_agent.domain.value_objects.catalogue.options import ChosenOption, options_text
+from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
+from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel import limits
+from shared.kernel.money import Money
+
+
+class PriceKind(StrEnum):
+    """Which of a variant's prices a line has."""
+
+    REGULAR = "regular"
+    QUANTITY = "quantity"
+    PRICE_LIST = "price_list"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OrderLine:
+    """An ordered variant, with the name and price it had when it was added.
+
+    An order has one line for each combination of variant, options and note.
+    """
+
+    variant_id: VariantId
+    product_id: ProductId
+    sku: str
+    name: str
+    unit_price: Money
+    """The variant's price plus the surcharges of the options."""
+    quantity: int
+    options: tuple[ChosenOption, ...] = ()
+    note: str = ""
+    price_kind: PriceKind = PriceKind.REGULAR
+    saving: int = 0
+    """How far the unit price is below the regular one, in minor units."""
+
+    @property
+    def id(self) -> LineId:
+        """Derived from variant, options and note. Without the last two, it is the variant's id."""
+        if not (self.options or self.note):
+            return LineId(self.variant_id)
+        options = sorted((each.group.casefold(), each.choice.casefold()) for each in self.options)
+        return LineId(uuid5(self.variant_id, json.dumps([options, self.note])))
+
+    @property
+    def surcharge(self) -> Money:
+        """The part of the unit price that the options add."""
+        return sum((each.surcharge for each in self.options), Money(0, self.unit_price.currency))
+
+    @property
+    def regular_unit_price(self) -> Money:
+        """The unit price without a quantity price or a price list."""
+        return Money(self.unit_price.amount + self.saving, self.unit_price.currency)
+
+    @property
+    def details(self) -> str:
+        """The options and the note as one line of text."""
+        return "; ".join(filter(None, (options_text(self.options), self.note)))
+
+    @property
+    def label(self) -> str:
+        """The name, followed by any details in parentheses."""
+        return f"{self.name} ({self.details})" if self.details else self.name
+
+    @property
+    def amount(self) -> Money:
+        return self.unit_price * self.quantity
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PriceChange:
+    """A line whose price the shop has changed since it was added."""
+
+    line: OrderLine
+    price: Money
+
+
+def price_changes(
+    before: Sequence[OrderLine], after: Sequence[OrderLine]
+) -> tuple[PriceChange, ...]:
+    """Compare the same lines before and after they were priced again."""
+    return tuple(
+        PriceChange(line=old, price=new.unit_price)
+        for old, new in zip(before, after, strict=True)
+        if new.unit_price != old.unit_price
+    )
+
+
+def new_line(
+    product: Product,
+    variant_id: VariantId,
+    quantity: int,
+    *,
+    options: Sequence[OptionRequest] = (),
+    note: str = "",
+) -> OrderLine:
+    """Build a line at the catalogue's current price.
+
+    Raises:
+        VariantNotFound, NotForSale: the variant is unknown or inactive.
+        UnknownOption, OptionRequired, TooManyOptions: the options do not fit the product.
+        BadText: the note is invalid.
+    """
+    variant = product.variant(variant_id)
+    if not (product.active and variant.active):
+        raise NotForSale
+    line = OrderLine(
+        variant_id=variant_id,
+        product_id=product.id,
+        sku=variant.sku,
+        name=f"{product.name} {variant.name}".strip(),
+        unit_price=variant.price,
+        quantity=quantity,
+        note=optional_line(note, field="note", longest=limits.LINE_NOTE),
+    )
+    return with_price(line, variant.price, choose_options(product.option_groups, options))
+
+
+def with_price(line: OrderLine, price: Money, options: tuple[ChosenOption, ...]) -> OrderLine:
+    """Return the line with these options, priced at the variant's ``price`` plus surcharges."""
+    unit_price = sum((each.surcharge for each in options), price)
+    return replace(
+        line, options=options, unit_price=unit_price, price_kind=PriceKind.REGULAR, saving=0
+    )
+
+
+def canonical_line(line: OrderLine) -> list[Any]:
+    """Return what the recap's hash covers. A line lists only as much as it needs."""
+    plain = [line.sku, line.name, line.unit_price.amount, line.quantity]
+    options = [[each.group, each.choice] for each in line.options]
+    if line.saving:
+        return [*plain, options, line.note, line.price_kind, line.saving]
+    return [*plain, options, line.note] if options or line.note else plain

@@ -1,0 +1,95 @@
+"""Rules for changing a placed order.
+
+A change is a new draft that names the order in ``replaces``, gets its own recap and consent, and
+cancels the original when it is confirmed. Staff can also correct an order in place.
+"""
+
+from dataclasses import replace
+from datetime import datetime
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
+from commerce_agent.domain.services.pricing import discounts
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.pricing import Adjustments
+from shared.kernel.errors import Detail
+
+
+def is_changeable(order: Order) -> bool:
+    return _obstacle(order) is None
+
+
+def require_changeable(order: Order) -> None:
+    """Raise `OrderNotChangeable` unless the order is placed, unpaid and not yet worked on."""
+    if (obstacle := _obstacle(order)) is not None:
+        reason, detail = obstacle
+        raise OrderNotChangeable(detail, reason=reason)
+
+
+def has_lapsed(order: Order) -> bool:
+    """Check whether an order ended and no proof can revive it. Its change becomes a new order."""
+    has_expired = order.status is OrderStatus.EXPIRED and order.proof_at is None
+    return has_expired or order.status is OrderStatus.CANCELLED
+
+
+def is_change_void(original: Order) -> bool:
+    """Check whether a begun change can no longer be placed, as when the original was paid."""
+    is_being_cancelled = original.called_off and original.status is OrderStatus.CONFIRMED
+    return not (is_changeable(original) or has_lapsed(original) or is_being_cancelled)
+
+
+def start_change(original: Order, *, at: datetime) -> Order:
+    """Copy an order to a draft that replaces it. Raises `OrderNotChangeable`."""
+    require_changeable(original)
+    draft = Order.start(
+        tenant_id=original.tenant_id,
+        customer_id=original.customer_id,
+        currency=original.currency,
+        at=at,
+        is_test=original.is_test,
+    )
+    draft.lines, draft.note = original.lines, original.note
+    link_change(draft, original)
+    return draft
+
+
+def link_change(draft: Order, original: Order) -> None:
+    """Make a draft replace an order, with its delivery, payment method and discounts."""
+    draft.replaces, draft.replaces_number = original.id, original.number or ""
+    draft.delivery, draft.payment_method = original.delivery, original.payment_method
+    draft.adjust(_carried_adjustments(original))
+
+
+def _carried_adjustments(order: Order) -> Adjustments:
+    """Keep a staff discount from growing with the order, or from covering a smaller one."""
+    adjustments, given = order.adjustments, order.adjustments.discount
+    if given is None:
+        return adjustments
+    before = discounts(order.lines, replace(adjustments, discount=None))
+    granted = sum(each.amount.amount for each in before) - sum(
+        each.amount.amount for each in discounts(order.lines, adjustments)
+    )
+    if not granted:
+        return replace(adjustments, discount=None)
+    bounded = replace(given.discount, min_spend=order.subtotal.amount)
+    if bounded.percent_off is not None:
+        bounded = replace(bounded, max_discount=granted)
+    return replace(adjustments, discount=replace(given, discount=bounded))
+
+
+def _obstacle(order: Order) -> tuple[str, str] | None:
+    if order.status.is_paid:
+        return "paid", Detail("The order is paid and cannot be changed.")
+    if order.is_part_paid and order.corrected_at is not None:  # it may have been paid in full
+        return "corrected", Detail("This order has been corrected. Correct it again instead.")
+    if order.proof_at is not None and order.status is OrderStatus.EXPIRED:
+        return "proof", Detail(
+            "The order cannot be changed while its payment proof is being checked."
+        )
+    if order.status is not OrderStatus.CONFIRMED or order.called_off is not None:
+        return "not_awaiting_payment", Detail("Only an order that awaits payment can be changed.")
+    if order.adjustments.exchange_of and order.paid:
+        return "money_received", Detail("The replacement of an exchange can only be corrected.")
+    if order.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
+        return "prepared", Detail("The shop has started on this order, so it cannot be changed.")
+    return None

@@ -1,0 +1,181 @@
+"""Rules for correcting a placed order in place, until it leaves the shop.
+
+The customer has agreed to the order's prices, so a correction prices only what it changes.
+"""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from commerce_agent.domain.entities.order import MAX_LINES, BadOrder, Order, OrderIncomplete
+from commerce_agent.domain.entities.orders.line import OrderLine
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
+from commerce_agent.domain.services.payments.rules import Obstacle, PaymentChoices
+from commerce_agent.domain.services.pricing import ChargeKind, sum_of, total_before_payment
+from commerce_agent.domain.value_objects.delivery import BadDelivery, Delivery
+from commerce_agent.domain.value_objects.ids import LineId, VariantId
+from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
+from shared.kernel.errors import Conflict, Detail, Invalid
+from shared.kernel.money import Money
+
+
+class OrderNotCorrectable(Conflict):
+    """``data['reason']`` names the cause."""
+
+    code = "order_not_correctable"
+    message = "The order can no longer be corrected."
+
+
+class NothingToCorrect(Invalid):
+    code = "nothing_to_correct"
+    message = "This would change nothing in the order."
+
+
+def is_correctable(order: Order) -> bool:
+    """Check that the order is placed, has not ended and is still in the shop."""
+    return _obstacle(order) is None
+
+
+def require_correctable(order: Order) -> None:
+    """Raises `OrderNotCorrectable`."""
+    if (obstacle := _obstacle(order)) is not None:
+        reason, detail = obstacle
+        raise OrderNotCorrectable(detail, reason=reason)
+
+
+def require_repriceable(order: Order, after: Order) -> None:
+    """Raise `OrderNotCorrectable` unless the order's money can follow its new total."""
+    if order.proof_at is not None:
+        raise OrderNotCorrectable(
+            "A payment proof is waiting. Approve or reject it first.", reason="proof"
+        )
+    if order.status.is_paid and not order.paid:
+        raise OrderNotCorrectable(
+            "Nothing was paid for this order, so its total cannot change.", reason="free"
+        )
+    if after.total.amount <= order.settled - order.paid - order.written_off_as(WriteOffKind.WAIVED):
+        raise OrderNotCorrectable(
+            "Nothing would be left to pay for. Cancel or refund the order.", reason="free"
+        )
+
+
+def require_cod_allowed(order: Order, after: Order, settings: PaymentSettings) -> None:
+    """Raise `PaymentMethodUnavailable` if the correction breaks a COD rule that the order met."""
+
+    def choices(each: Order) -> PaymentChoices:
+        assert each.delivery is not None
+        total = total_before_payment(each.subtotal, each.charges)
+        return PaymentChoices.of(settings, each.delivery, total, has_provider=True)
+
+    cod = PaymentMethod.COD
+    if order.payment_method is cod and after.total.amount > order.settled:
+        old, new = choices(order).obstacle(cod), choices(after).obstacle(cod)
+        is_further_over = new is Obstacle.OVER_LIMIT and after.total.amount > order.total.amount
+        if new not in (None, old) or is_further_over:
+            raise choices(after).unavailable_error(cod)
+
+
+def lapsed_discount(order: Order, after: Order) -> Money:
+    """Return the sum of the discounts whose conditions the corrected copy no longer meets."""
+    kinds = {ChargeKind.DISCOUNT}
+    if any(each.kind is ChargeKind.SHIPPING for each in after.charges):
+        kinds.add(ChargeKind.SHIPPING_DISCOUNT)
+    kept = {(each.kind, each.label) for each in after.charges}
+    lost = (e for e in order.charges if e.kind in kinds and (e.kind, e.label) not in kept)
+    return Money(-sum(each.amount.amount for each in lost), order.currency)
+
+
+def changed_parts(order: Order, after: Order) -> tuple[str, ...]:
+    """Name what differs in a corrected copy, as the event ``order.corrected`` does."""
+    old, new = _parts(order), _parts(after)
+    return tuple(name for name in old if old[name] != new[name])
+
+
+def _parts(order: Order) -> dict[str, object]:
+    delivery = order.delivery
+    assert delivery is not None
+    return {
+        "recipient": (delivery.recipient_name, delivery.recipient_phone),
+        "address": (delivery.address, delivery.location),
+        "time": delivery.scheduled_for,
+        "items": order.lines,
+        "shipping": (
+            sum_of(order.charges, ChargeKind.SHIPPING),
+            delivery.quote.code if delivery.quote else "",
+        ),
+        "note": order.note,
+    }
+
+
+def corrected_delivery(order: Order, request: CorrectionRequest) -> Delivery:
+    """Return the order's delivery with the requested values. A new address drops the old pin.
+
+    Raises `BadDelivery`, `BadText`, `BadPhone`.
+    """
+    assert order.delivery is not None
+    if order.is_pick_up and (request.address or request.location):
+        raise BadDelivery("This order is picked up, so it has no address.", field="address")
+    names = ("recipient_name", "recipient_phone", "address", "location", "scheduled_for")
+    given = {name: value for name in names if (value := getattr(request, name)) is not None}
+    if request.drops_time:
+        given.setdefault("scheduled_for", None)
+    delivery = replace(order.delivery, **given)
+    if delivery.address != order.delivery.address:
+        return replace(delivery, location=request.location)
+    return delivery
+
+
+def agreed_lines(
+    order: Order,
+    wanted: Sequence[tuple[LineId | None, OrderLine]],
+    list_prices: Mapping[VariantId, Money],
+) -> tuple[OrderLine, ...]:
+    """Give the wanted lines, which have today's prices, the prices that were agreed.
+
+    Each comes with the id of the line whose place it takes. A line that the order has keeps its
+    price, also for more units. So does another variant of its product that costs the same. Refunded
+    units stay on their lines.
+
+    Raises `OrderIncomplete`, `BadOrder`.
+    """
+    old = {each.id: each for each in order.lines}
+    units: Counter[LineId] = Counter()
+    for _, line in wanted:
+        units[line.id] += line.quantity
+    if not units.total():
+        raise OrderIncomplete("An order needs an item. Cancel or refund it.", missing="lines")
+    left = Counter({each.id: each.quantity for each in order.refunds.remaining(order.lines)})
+    reduced = [each for each in order.lines if units[each.id] < left[each.id]]
+    units.update({each.id: each.quantity - left[each.id] for each in order.lines})
+    lines: dict[LineId, OrderLine] = {}
+    for position, line in wanted:
+        if position is not None and units[position]:
+            lines[position] = old[position]
+        if line.id not in old and units[line.id]:
+            lines.setdefault(line.id, _as_swap(line, reduced, list_prices))
+    if len(lines) > MAX_LINES:
+        raise BadOrder(Detail("an order has at most %(limit)s lines", limit=MAX_LINES))
+    return tuple(replace(line, quantity=units[key]) for key, line in lines.items())
+
+
+def _as_swap(
+    line: OrderLine, reduced: Sequence[OrderLine], list_prices: Mapping[VariantId, Money]
+) -> OrderLine:
+    """Give a new line the price of one that it replaces, if both have the same list price."""
+    for old in reduced:
+        was = (old.regular_unit_price, list_prices[old.variant_id] + old.surcharge)
+        if old.product_id == line.product_id and line.regular_unit_price in was:
+            return replace(
+                line, unit_price=old.unit_price, price_kind=old.price_kind, saving=old.saving
+            )
+    return line
+
+
+def _obstacle(order: Order) -> tuple[str, str] | None:
+    if order.fulfilment_status.is_dispatched:
+        return "shipped", Detail("The order has left the shop, or is ready for pick-up.")
+    if order.status not in IN_PROGRESS_STATUSES or order.called_off or order.delivery is None:
+        return "not_in_progress", Detail("Only a placed order that goes ahead can be corrected.")
+    return None

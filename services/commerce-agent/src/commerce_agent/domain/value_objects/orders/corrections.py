@@ -1,0 +1,77 @@
+"""The changes that are wanted in a placed order, and a customer's request for them."""
+
+from dataclasses import dataclass, fields, replace
+from datetime import datetime
+from enum import StrEnum
+
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
+from commerce_agent.domain.value_objects.delivery import Location
+from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
+from commerce_agent.domain.value_objects.text import paragraph
+from shared.kernel import limits
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ItemChange:
+    """The new content of a line, or without ``line_id`` an added item. ``None`` keeps a value."""
+
+    line_id: LineId | None = None
+    product_id: ProductId | None = None
+    variant_id: VariantId | None = None
+    quantity: int | None = None
+    """Without the units that were refunded. Zero removes the line."""
+    options: tuple[OptionRequest, ...] | None = None
+    note: str | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CorrectionRequest:
+    """The changes that are wanted in an order. ``None`` keeps a value. Raises `BadText`."""
+
+    recipient_name: str | None = None
+    recipient_phone: str | None = None
+    address: str | None = None
+    location: Location | None = None
+    scheduled_for: datetime | None = None
+    drops_time: bool | None = None
+    """Without ``scheduled_for``, the order is wanted as soon as possible."""
+    items: tuple[ItemChange, ...] = ()
+    note: str | None = None
+    """The order's note."""
+    words: str = ""
+    """The customer's own words, for staff."""
+
+    def __post_init__(self) -> None:
+        object.__setattr__(
+            self, "words", paragraph(self.words, field="words", longest=limits.CUSTOMER_REQUEST)
+        )
+
+    def merged_with(self, later: "CorrectionRequest") -> "CorrectionRequest":
+        """Add a later request. It wins where both name the same value, line or added variant."""
+        values = {each.name: getattr(later, each.name) for each in fields(later)}
+        items = {each.line_id or ("add", each.variant_id): each for each in self.items}
+        items |= {each.line_id or ("add", each.variant_id): each for each in later.items}
+        words = self.words if later.words in self.words else f"{self.words}\n{later.words}"
+        return replace(
+            replace(self, **{name: value for name, value in values.items() if value is not None}),
+            location=later.location or (None if later.address else self.location),
+            items=tuple(items.values()),
+            words=words[-limits.CUSTOMER_REQUEST :],
+        )
+
+
+class RequestStatus(StrEnum):
+    WAITING = "waiting"
+    APPROVED = "approved"
+    DECLINED = "declined"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RequestedCorrection:
+    """A customer's latest request to correct an order, with the decision of staff."""
+
+    request: CorrectionRequest
+    at: datetime
+    status: RequestStatus = RequestStatus.WAITING
+    reason: str = ""
+    """The reason for declining, as the customer was told."""

@@ -1,0 +1,232 @@
+"""Routes that correct a placed order until it ships, and decide a customer's request for it."""
+
+from dataclasses import replace
+from typing import Annotated
+
+from fastapi import APIRouter, Depends
+from pydantic import AwareDatetime, Field
+
+from commerce_agent.application.queries.tenant_queries import TenantQueries
+from commerce_agent.application.services.orders.correction_pricing import ShippingChoice
+from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
+from commerce_agent.application.services.orders.corrections import (
+    CorrectedOrder,
+    Correction,
+    CorrectionService,
+)
+from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order
+from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.value_objects.tenants.role import Right
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import (
+    MoneyAmount,
+    RequestBody,
+    ResponseBody,
+    expected_version,
+)
+from gateway.interface.schemas.options import Options
+from gateway.interface.schemas.orders import LocationBody, OrderResponse
+from gateway.interface.schemas.pricing import ShippingFeeBody, minor_units
+from shared.kernel import limits
+from shared.kernel.ids import TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=ApiRoute
+)
+
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]
+_ERRORS = errors(409, 412, 503)
+
+
+class CorrectionTerms(RequestBody):
+    """The choices that go with a correction. Setting or keeping a fee is giving a discount."""
+
+    shipping_fee: ShippingFeeBody | None = None
+    keep_shipping_fee: bool = False
+    shipping_service: str = Field(
+        default="",
+        max_length=limits.COURIER_SERVICE,
+        description="Such as `jne:reg`. By default the order's own.",
+    )
+    expected_total: MoneyAmount | None = Field(
+        default=None, description="Returns 409 `recap_outdated` if the new total is another."
+    )
+    notify: bool = Field(default=True, description="Send the customer the new summary.")
+
+    def request(self) -> CorrectionRequest | None:
+        return None
+
+    def correction(self, caller: CurrentCaller, currency: str, version: int | None) -> Correction:
+        if self.shipping_fee or self.keep_shipping_fee:
+            caller.require_right(Right.DISCOUNT)
+        fee = self.shipping_fee.set_by(caller.name, currency) if self.shipping_fee else None
+        total = self.expected_total
+        return Correction(
+            request=self.request(),
+            shipping=ShippingChoice(
+                fee=fee, keeps_fee=self.keep_shipping_fee, service=self.shipping_service
+            ),
+            actor=caller.name,
+            expected_total=minor_units(total, currency) if total else None,
+            expected_version=version,
+            notify=self.notify,
+        )
+
+
+class RecipientBody(CorrectionTerms):
+    """A field that is left out stays as it is. An empty name or phone means the customer's."""
+
+    name: str | None = Field(default=None, max_length=limits.CONTACT_NAME)
+    phone: str | None = Field(default=None, max_length=limits.PHONE)
+    address: str | None = Field(default=None, max_length=limits.ADDRESS)
+    location: LocationBody | None = Field(default=None, description="A new address drops the old.")
+
+    def request(self) -> CorrectionRequest:
+        return CorrectionRequest(
+            recipient_name=self.name,
+            recipient_phone=self.phone,
+            address=self.address,
+            location=self.location.location() if self.location else None,
+        )
+
+
+class ItemChangeBody(RequestBody):
+    """The new content of the line `line_id`, or else an item to add."""
+
+    line_id: LineId | None = None
+    product_id: ProductId | None = Field(default=None, description="By default the line's.")
+    variant_id: VariantId | None = None
+    quantity: int | None = Field(
+        default=None, strict=True, ge=0, le=MAX_QUANTITY, description="0 removes the line."
+    )
+    options: Options | None = None
+    note: str | None = Field(default=None, max_length=limits.LINE_NOTE)
+
+    def change(self) -> ItemChange:
+        options = None if self.options is None else tuple(each.request() for each in self.options)
+        return ItemChange(**self.model_dump(exclude={"options"}), options=options)
+
+
+class CorrectionBody(RecipientBody):
+    """A field that is left out stays as it is, and so does a line that is not named."""
+
+    scheduled_for: AwareDatetime | None = Field(default=None, description="Null removes the time.")
+    items: list[ItemChangeBody] = Field(default=[], max_length=2 * MAX_LINES)
+    note: str | None = Field(default=None, max_length=limits.ORDER_NOTE)
+    answers_request: bool = Field(
+        default=False, description="Count the customer's waiting request as approved."
+    )
+    preview: bool = Field(default=False, description="Check and price it, and change nothing.")
+
+    def request(self) -> CorrectionRequest:
+        return replace(
+            super().request(),
+            scheduled_for=self.scheduled_for,
+            drops_time="scheduled_for" in self.model_fields_set,
+            items=tuple(each.change() for each in self.items),
+            note=self.note,
+        )
+
+
+class Approval(CorrectionTerms):
+    preview: bool = Field(default=False, description="Check and price it, and change nothing.")
+
+
+class DeclineRequest(RequestBody):
+    reason: str = Field(max_length=limits.ORDER_REASON, description="The customer reads it.")
+    notify: bool = True
+
+
+class CorrectionResponse(ResponseBody):
+    order: OrderResponse
+    changed: list[str] = Field(
+        description="Any of `recipient`, `address`, `time`, `items`, `shipping` and `note`."
+    )
+    previous_total: MoneyAmount
+    surplus: MoneyAmount = Field(description="What became unapplied, to refund or to keep.")
+
+
+@router.put("/recipient", response_model=OrderResponse, responses=_ERRORS)
+async def set_order_recipient(
+    order_id: OrderId,
+    body: RecipientBody,
+    tenant: Writer,
+    caller: CurrentCaller,
+    expected: ExpectedVersion,
+    corrections: Service[CorrectionService],
+    tenants: Service[TenantQueries],
+) -> Order:
+    """Correct the recipient and the address of a placed order that has not shipped.
+
+    An address with another shipping fee changes the total. Returns the errors of `corrections`.
+    """
+    wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
+    return (await corrections.correct(tenant, order_id, wanted)).order
+
+
+@router.post("/corrections", response_model=CorrectionResponse, responses=_ERRORS)
+async def correct_order(
+    order_id: OrderId,
+    body: CorrectionBody,
+    tenant: Writer,
+    caller: CurrentCaller,
+    expected: ExpectedVersion,
+    corrections: Service[CorrectionService],
+    tenants: Service[TenantQueries],
+) -> CorrectedOrder:
+    """Correct the items, the time or the recipient of a placed order that has not shipped.
+
+    The order keeps its number. A dearer one is `confirmed` again with an `amount_due`; a cheaper
+    one leaves a `surplus`. Returns 409 `order_not_correctable` with a `reason`, 409 `out_of_stock`,
+    and the errors of adding an item and of pricing an address.
+    """
+    wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
+    wanted = replace(wanted, answers_request=body.answers_request)
+    return await corrections.correct(tenant, order_id, wanted, is_trial=body.preview)
+
+
+@router.post("/correction-request/approve", response_model=CorrectionResponse, responses=_ERRORS)
+async def approve_correction_request(
+    order_id: OrderId,
+    tenant: Writer,
+    caller: CurrentCaller,
+    expected: ExpectedVersion,
+    corrections: Service[CorrectionService],
+    tenants: Service[TenantQueries],
+    body: Approval | None = None,
+) -> CorrectedOrder:
+    """Make the correction that the customer asked for, at today's prices.
+
+    Returns 409 `no_request_waiting`, 422 `nothing_to_correct` if the request has only the
+    customer's words, and the errors of `corrections`.
+    """
+    body = body or Approval()
+    wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
+    return await corrections.correct(tenant, order_id, wanted, is_trial=body.preview)
+
+
+@router.post(
+    "/correction-request/decline", response_model=OrderResponse, responses=errors(409, 412)
+)
+async def decline_correction_request(
+    order_id: OrderId,
+    body: DeclineRequest,
+    tenant: Writer,
+    caller: CurrentCaller,
+    expected: ExpectedVersion,
+    requests: Service[CorrectionRequests],
+) -> Order:
+    """Decline the customer's request, and tell them why. Returns 409 `no_request_waiting`."""
+    return await requests.decline(
+        tenant,
+        order_id,
+        reason=body.reason,
+        actor=caller.name,
+        expected_version=expected,
+        notify=body.notify,
+    )

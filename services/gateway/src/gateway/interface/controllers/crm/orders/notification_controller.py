@@ -1,0 +1,120 @@
+"""Routes for the templates of the order notifications that customers receive."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends
+from pydantic import Field
+
+from commerce_agent.application.ports.notifications import NotificationTemplate
+from commerce_agent.application.services.notifications.templates import NotificationTemplateService
+from commerce_agent.domain.services.customer_texts.order_notifications import (
+    PLACEHOLDERS,
+    NotificationKind,
+)
+from commerce_agent.domain.value_objects.tenants.locale import Language
+from gateway.crm.dependencies import PathTenant, Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
+from shared.kernel.ids import TenantId
+
+_PLACEHOLDER_NAMES = ", ".join(PLACEHOLDERS)
+
+
+class NotificationTemplateBody(RequestBody):
+    text: str | None = Field(
+        default=None,
+        max_length=limits.NOTIFICATION_TEXT,
+        description=(
+            f"If omitted, the default text is used. Write placeholders as `{{{{ number }}}}`, or "
+            f"as `{{{{ tracking? }}}}` if it may be missing. Available: {_PLACEHOLDER_NAMES}."
+        ),
+    )
+    is_sent: bool = Field(default=True, description="If false, this notification is not sent.")
+
+
+class NotificationTemplateResponse(ResponseBody):
+    occasion: NotificationKind
+    language: Language
+    text: str
+    is_sent: bool
+    is_usual: bool = Field(description="The shop uses the platform's default text.")
+
+
+class NotificationTemplatesResponse(ResponseBody):
+    data: list[NotificationTemplateResponse]
+
+
+class PreviewBody(RequestBody):
+    text: str = Field(max_length=limits.NOTIFICATION_TEXT)
+    language: Language = Language.INDONESIAN
+    values: dict[str, str | None] = Field(
+        default={},
+        max_length=limits.PREVIEW_VALUES,
+        description=(
+            "Values to use instead of the examples. Null means that the value is missing."
+        ),
+    )
+
+
+class PreviewResponse(ResponseBody):
+    text: str
+
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/notices", tags=["orders"], route_class=ApiRoute
+)
+
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
+
+
+@router.get("")
+async def list_notification_templates(
+    tenant: Reader, notices: Service[NotificationTemplateService]
+) -> NotificationTemplatesResponse:
+    """List the order notification templates for each occasion and language."""
+    templates = await notices.list(tenant)
+    return NotificationTemplatesResponse(
+        data=[NotificationTemplateResponse.model_validate(each) for each in templates]
+    )
+
+
+@router.post("/preview", response_model=PreviewResponse)
+async def preview_notification_template(
+    body: PreviewBody, _: Reader, notices: Service[NotificationTemplateService]
+) -> PreviewResponse:
+    """Preview a notification template without saving or sending it.
+
+    Returns 422 `invalid_template` for a syntax error and 422 `unknown_place` for an unknown
+    placeholder.
+    """
+    return PreviewResponse(text=notices.preview(body.text, body.language, body.values))
+
+
+@router.put("/{occasion}/{language}", response_model=NotificationTemplateResponse)
+async def set_notification_template(
+    occasion: NotificationKind,
+    language: Language,
+    body: NotificationTemplateBody,
+    tenant: Writer,
+    notices: Service[NotificationTemplateService],
+) -> NotificationTemplate:
+    """Customise or disable an order notification.
+
+    Returns 422 `invalid_template` for a syntax error and 422 `unknown_place` for an unknown
+    placeholder.
+    """
+    return await notices.put(tenant, occasion, language, text=body.text, is_sent=body.is_sent)
+
+
+@router.delete("/{occasion}/{language}", response_model=NotificationTemplateResponse)
+async def reset_notification_template(
+    occasion: NotificationKind,
+    language: Language,
+    tenant: Writer,
+    notices: Service[NotificationTemplateService],
+) -> NotificationTemplate:
+    """Reset an order notification to the default template."""
+    return await notices.reset(tenant, occasion, language)

@@ -1,0 +1,201 @@
+"""Routes for a shop's reports, as JSON or as a spreadsheet."""
+
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from datetime import date
+from typing import Annotated, Any, Final, Generic, TypeVar
+
+from fastapi import APIRouter, Depends, Query, Request
+from fastapi.responses import StreamingResponse
+from pydantic import BaseModel, Field
+
+from commerce_agent.application.ports.imports.sheets import SheetFormat
+from commerce_agent.application.services.reports import figures
+from commerce_agent.application.services.reports import figures as bill_figures
+from commerce_agent.application.services.reports.costs import CostsRow
+from commerce_agent.application.services.reports.report_service import Reports, ReportService
+from commerce_agent.domain.value_objects.reports.period import Interval
+from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container
+from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.audit_entry import ExportKind
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.audit_actor import audit_export
+from gateway.interface.http.files import sheet_download, sheet_responses
+from shared.kernel.ids import TenantId
+
+Row = TypeVar("Row")
+
+
+class RankingResponse(BaseModel, Generic[Row]):
+    first: date = Field(serialization_alias="from")
+    last: date = Field(serialization_alias="to")
+    timezone: str
+    is_complete: bool = Field(description="False while older data is still being counted.")
+    data: list[Row]
+
+
+class SeriesResponse(RankingResponse[Row], Generic[Row]):
+    interval: Interval
+    total: Row
+
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/reports", tags=["reports"], route_class=ApiRoute
+)
+
+
+@dataclass(frozen=True, slots=True)
+class ReportKind:
+    read: Callable[[Reports], Awaitable[figures.Ranking[Any]]]
+    row: type[Any]
+    description: str
+    is_series: bool = True
+    scope: Scope = Scope.REPORTS_READ
+    """Needed in addition to ``reports:read``."""
+
+
+REPORTS: Final = {
+    "sales": ReportKind(
+        Reports.sales, figures.SalesRow, "Get revenue, net of refunds, and orders over time."
+    ),
+    "charges": ReportKind(
+        Reports.charges,
+        bill_figures.ChargesRow,
+        "Get the discounts, shipping, service charge and tax of paid orders over time.",
+    ),
+    "payment-methods": ReportKind(
+        Reports.payment_methods,
+        bill_figures.PaymentMethodRow,
+        "List payment methods by paid orders.",
+        is_series=False,
+    ),
+    "vouchers": ReportKind(
+        Reports.vouchers, bill_figures.VoucherRow, "List vouchers by paid orders.", is_series=False
+    ),
+    "funnel": ReportKind(
+        Reports.funnel,
+        figures.FunnelRow,
+        "Get the funnel from chat to paid order.",
+    ),
+    "ai-share": ReportKind(
+        Reports.ai_share, figures.AiShareRow, "Get the share of chats that the AI solved alone."
+    ),
+    "response-times": ReportKind(
+        Reports.response_times, figures.ResponseTimeRow, "Get the time to a chat's first response."
+    ),
+    "ai-cost": ReportKind(
+        Reports.ai_cost, figures.AiCostRow, "Get the cost of the AI's replies, and per paid order."
+    ),
+    "costs": ReportKind(
+        Reports.costs,
+        CostsRow,
+        "Get free and charged messages, and what they and the AI cost in the shop's currency.",
+    ),
+    "follow-ups": ReportKind(
+        Reports.follow_ups, figures.RecoveryRow, "Get the revenue that follow-ups recovered."
+    ),
+    "ratings": ReportKind(Reports.ratings, figures.RatingRow, "Get customers' ratings."),
+    "top-products": ReportKind(
+        Reports.top_products, figures.TopProductRow, "List products by units sold.", is_series=False
+    ),
+    "top-axis-values": ReportKind(
+        Reports.top_axis_values,
+        figures.AxisValueRow,
+        "List the values of each axis, such as size or colour, by units sold.",
+        is_series=False,
+    ),
+    "returned-products": ReportKind(
+        Reports.returned_products,
+        figures.ReturnedProductRow,
+        "List products by units returned.",
+        is_series=False,
+    ),
+    "returned-variants": ReportKind(
+        Reports.returned_variants,
+        figures.ReturnedVariantRow,
+        "List variants, such as sizes, by units returned for each reason.",
+        is_series=False,
+    ),
+    "return-reasons": ReportKind(
+        Reports.return_reasons,
+        figures.ReturnReasonRow,
+        "List the reasons for returns by units.",
+        is_series=False,
+    ),
+    "gross-profit": ReportKind(
+        Reports.gross_profit,
+        figures.GrossProfitRow,
+        "Get the gross profit of paid orders over time. Also needs the scope `products:write`.",
+        scope=Scope.PRODUCTS_WRITE,
+    ),
+    "hand-overs": ReportKind(
+        Reports.hand_overs,
+        figures.HandOverRow,
+        "List the reasons for which the AI handed chats over to staff.",
+        is_series=False,
+    ),
+    "missed-searches": ReportKind(
+        Reports.missed_searches,
+        figures.MissedSearchRow,
+        "List what the AI searched the catalogue for without a result.",
+        is_series=False,
+    ),
+}
+"""The reports by the name in their URL."""
+
+
+async def download(
+    service: ReportService, reports: Reports, name: str, form: SheetFormat
+) -> StreamingResponse:
+    """Return a report as a file."""
+    kind, period = REPORTS[name], reports.period
+    content = service.export((await kind.read(reports)).rows, kind.row, form)
+    return sheet_download(content, f"{name}-{period.first}-{period.last}", form)
+
+
+def _add_route(name: str, kind: ReportKind) -> None:
+    schema: Any = SeriesResponse if kind.is_series else RankingResponse
+
+    @router.get(
+        f"/{name}",
+        name=f"report_{name.replace('-', '_')}",
+        description=kind.description,
+        response_model=schema[kind.row],
+        responses=sheet_responses("The report, or with `format` its rows as a file"),
+    )
+    async def get_report(
+        request: Request,
+        caller: CurrentCaller,
+        tenant: Annotated[TenantId, Depends(PathTenant(Scope.REPORTS_READ))],
+        first: Annotated[
+            date | None,
+            Query(alias="from", description="The first day; by default 29 days before `to`."),
+        ] = None,
+        last: Annotated[
+            date | None,
+            Query(alias="to", description="The last day; by default today in the shop's zone."),
+        ] = None,
+        interval: Annotated[Interval, Query(description="For reports over time.")] = Interval.DAY,
+        limit: Annotated[int, Query(ge=1, le=200, description="For rankings.")] = 10,
+        format: Annotated[SheetFormat | None, Query(description="Download the rows.")] = None,
+    ) -> Any:
+        caller.require(kind.scope)
+        service = get_container(request).reports
+        reports = await service.open(tenant, first, last, interval=interval, limit=limit)
+        if format is not None:
+            await audit_export(request, caller, tenant, ExportKind.REPORT, name)
+            return await download(service, reports, name, format)
+        report = await kind.read(reports)
+        return {
+            "first": reports.period.first,
+            "last": reports.period.last,
+            "timezone": reports.shop.timezone,
+            "is_complete": reports.is_complete,
+            "interval": interval,
+            "total": report.total if isinstance(report, figures.Series) else None,
+            "data": report.rows,
+        }
+
+
+for _name, _kind in REPORTS.items():
+    _add_route(_name, _kind)
