@@ -14,11 +14,11 @@ from typing import Any
 
 import httpx2
 
-from bench.in_flight import Stubs
 from bench.load import Connections, request_bytes
 from bench.machine import CpuMeter, resident_mib
 from bench.platform import Platform
 from bench.runner import Options
+from bench.scenarios.in_flight import Stubs
 from bench.shop import MODEL
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from tests.support import rows

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bench.end_to_end import RATE_PRECISION, highest_rate
+from bench.scenarios.end_to_end import RATE_PRECISION, highest_rate
 
 
 def machine(capacity):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bench.turn import BESIDE_THE_GRAPH, STAGES
+from bench.scenarios.turn import BESIDE_THE_GRAPH, STAGES
 
 
 @pytest.mark.parametrize(("owner", "name", "stage"), [*STAGES, *BESIDE_THE_GRAPH])

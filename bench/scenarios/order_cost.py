@@ -11,9 +11,9 @@ import sys
 from pathlib import Path
 
 from bench.platform import ROOT
-from bench.release import environment_of, unpack
 from bench.report import Row, ratios, row
 from bench.runner import Options, in_turn
+from bench.scenarios.release import environment_of, unpack
 
 RELEASE = "90c79c36"
 CHATS = 120

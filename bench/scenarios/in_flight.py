@@ -270,7 +270,7 @@ async def model_and_waha(delay: float) -> AsyncIterator[Stubs]:
 
 
 class WorkerProcess:
-    """A child that runs `bench.in_flight_worker`."""
+    """A child that runs `bench.scenarios.in_flight_worker`."""
 
     def __init__(self, process: asyncio.subprocess.Process) -> None:
         self.pid = process.pid
@@ -303,7 +303,7 @@ async def a_worker(
         "LLM_DEFAULT_TIMEOUT_SECONDS": str(load.delay + 20),
         **settings,
     }
-    process = await _python(["-m", "bench.in_flight_worker"], environment)
+    process = await _python(["-m", "bench.scenarios.in_flight_worker"], environment)
     assert process.stdout is not None
     if (await process.stdout.readline()).strip() != b"ready":
         raise RuntimeError("the worker did not start")

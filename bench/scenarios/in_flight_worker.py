@@ -1,4 +1,4 @@
-"""``python -m bench.in_flight_worker``: a commerce agent that reports its memory use.
+"""``python -m bench.scenarios.in_flight_worker``: a commerce agent that reports its memory use.
 
 BENCH_MODEL is ``http`` (the shop's configured model) or ``waits`` (an in-process model that
 responds on command). BENCH_TRACE=1 traces allocations, which is slower. It reads commands from

@@ -20,10 +20,10 @@ import httpx2
 
 from bench.audit import audited
 from bench.chat_load import LLM_SECONDS, NO_PACE, QUIET_SECONDS, SETTINGS, WORKERS
-from bench.in_flight import Stubs, model_and_waha
 from bench.platform import Platform
 from bench.report import Row, percentile, row
 from bench.runner import Options
+from bench.scenarios.in_flight import Stubs, model_and_waha
 from bench.shop import MODEL, a_shop
 from shared.kernel.ids import ChannelId, TenantId
 from tests.support import rows

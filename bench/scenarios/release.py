@@ -12,10 +12,10 @@ import sys
 import tempfile
 from pathlib import Path
 
-from bench import end_to_end
 from bench.platform import ROOT
 from bench.report import Row, ratios, row
 from bench.runner import Options
+from bench.scenarios import end_to_end
 
 RELEASE = "e01e2490"
 RELEASE_RATE = 10.0

@@ -16,11 +16,11 @@ from typing import Final
 
 import httpx2
 
-from bench.console_history import MESSAGES_PER_ORDER, compute_reports, load_history
 from bench.machine import CpuMeter
 from bench.platform import Platform
 from bench.report import Row, percentile, ratios, row
 from bench.runner import Options
+from bench.scenarios.console_history import MESSAGES_PER_ORDER, compute_reports, load_history
 from gateway.interface.controllers.crm.reports.report_controller import REPORTS
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id

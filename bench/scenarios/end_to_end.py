@@ -32,9 +32,9 @@ from bench.chat_load import (
     Bench,
     a_platform,
 )
-from bench.in_flight import model_and_waha
 from bench.report import Row, percentile, row
 from bench.runner import Options
+from bench.scenarios.in_flight import model_and_waha
 from tests.support.servers.redis import RedisForTests
 
 CONVERSATIONS = 2000

@@ -10,10 +10,10 @@ from uuid import UUID
 import httpx2
 
 from bench.audit import audited
-from bench.in_flight import model_and_waha
 from bench.platform import Platform
 from bench.report import Row, ratios, row
 from bench.runner import Options
+from bench.scenarios.in_flight import model_and_waha
 from shared.kernel.ids import new_id
 from tests.support.servers.rabbitmq import RabbitForTests
 from tests.support.waiting import until

@@ -28,7 +28,7 @@ from llm_worker.infrastructure.llm.model_call import ModelCaller
 from shared.config.settings import ObservabilitySettings
 from shared.observability import logging
 
-_SCENARIOS = Path(__file__).parents[1] / "tests" / "scenarios"
+_SCENARIOS = Path(__file__).parents[2] / "tests" / "scenarios"
 _QUICK_SECONDS = 25
 _ONE_ITEM_ORDERS = """
     SELECT count(*) FILTER (WHERE kind = 'model' AND body ->> 'model' <> '') AS calls

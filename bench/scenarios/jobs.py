@@ -30,7 +30,6 @@ from statistics import median
 import httpx2
 
 from bench.audit import audited
-from bench.in_flight import Stubs, model_and_waha
 from bench.load import Connections, Measured, request_bytes
 from bench.machine import CpuMeter, descendants, resident_mib
 from bench.peers.bare_model import MAX_TOKENS, MODEL
@@ -38,6 +37,7 @@ from bench.peers.stubs import ANSWER
 from bench.platform import Platform, Process, python_path, serve_peer
 from bench.report import Row, ratios, row
 from bench.runner import Options, in_turn
+from bench.scenarios.in_flight import Stubs, model_and_waha
 from shared.kernel.ids import new_id
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.rabbitmq import RabbitForTests
