@@ -14,7 +14,7 @@ RACES = "tests/integration/commerce_agent/payments/test_payment_races.py"
 MIDTRANS = "tests/integration/commerce_agent/payments/providers/test_midtrans_payments.py"
 SANDBOX = "tests/integration/commerce_agent/payments/test_sandbox_customers.py"
 METHODS = "tests/integration/commerce_agent/payments/test_payment_methods.py"
-SALE = "tests/integration/commerce_agent/agent/test_sale.py"
+SALE = "tests/integration/commerce_agent/agent/orders/test_sale.py"
 SELLING = "tests/integration/commerce_agent/orders/test_orders.py"
 
 MONEY = (
@@ -156,7 +156,7 @@ MONEY = (
         old="return self.set_quantity(existing.id, existing.quantity + quantity,",
         new="return self.set_quantity(existing.id, quantity,",
         tests=(
-            "tests/unit/commerce_agent/domain/test_order.py"
+            "tests/unit/commerce_agent/domain/orders/test_order.py"
             "::test_the_same_variant_twice_is_one_line_of_the_sum",
         ),
         says="assert [(line.sku, line.quantity) for line in order.lines] == "
@@ -227,7 +227,9 @@ MONEY = (
         file="shared/kernel/money.py",
         old="return Money(self.amount * quantity, self.currency)",
         new="return Money(int(float(self.amount) * quantity), self.currency)",
-        tests=("tests/unit/commerce_agent/domain/test_order.py::test_the_largest_sums_are_exact",),
+        tests=(
+            "tests/unit/commerce_agent/domain/orders/test_order.py::test_the_largest_sums_are_exact",
+        ),
         says="assert order.subtotal.amount == 99_998_999_999_900_001",
     ),
 )

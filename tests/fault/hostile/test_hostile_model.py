@@ -24,7 +24,7 @@ from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
 from tests.support.commerce.agent import provider as provider
 from tests.support.commerce.chat import ChatEnv
-from tests.support.commerce.payments import an_account
+from tests.support.commerce.payments.shop import an_account
 from tests.support.fakes.memory_provider import MemoryGateways, MemoryProvider
 from tests.support.fakes.scripted_model import ScriptedModel
 from tests.support.faults.hostile_shop import CANARIES, MENU, VOUCHER, Call, HostileShop, Move

@@ -20,8 +20,8 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
-from tests.support.commerce.payments import PRICE, PaymentEnv
-from tests.support.commerce.payments import payment_env as payment_env
+from tests.support.commerce.payments.shop import PRICE, PaymentEnv
+from tests.support.commerce.payments.shop import payment_env as payment_env
 
 _AT_ONCE = 8
 """As many as there are connections: who waits for one is not in the race."""

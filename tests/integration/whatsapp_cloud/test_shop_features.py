@@ -27,7 +27,7 @@ from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind, Fo
 from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.media.folder import MediaFolder
-from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
 from tests.support.fakes.meta_webhooks import USER_ID, message, tap, text
 

@@ -31,7 +31,7 @@ from shared.security.crypto import KeyRing
 from tests.support import rows
 from tests.support.commerce.chat import ChatEnv, FakeServers, chat_settings
 from tests.support.commerce.coffee_shop import a_menu
-from tests.support.commerce.payments import an_account
+from tests.support.commerce.payments.shop import an_account
 from tests.support.fakes.fake_biteship import sandbox_shipping
 from tests.support.fakes.memory_provider import MemoryGateways, MemoryProvider
 from tests.support.fakes.scripted_agent import ScriptedAgent

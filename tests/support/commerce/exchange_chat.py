@@ -12,8 +12,8 @@ from commerce_agent.domain.value_objects.payments import CodRule
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.clothes_shop import DRESS, add_clothes
 from tests.support.commerce.consent import Chat
-from tests.support.commerce.method_sales import Photos
-from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.commerce.payments.method_sales import Photos
+from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.commerce.returns import Boutique
 from tests.support.commerce.sales import results
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says

@@ -12,9 +12,9 @@ from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.value_objects.payments import CodRule
 from commerce_agent.domain.value_objects.pricing import StaffShippingFee
 from shared.kernel.clock import utc_now
-from tests.support.commerce.payment_methods import HOME
-from tests.support.commerce.payment_settings import offer_every_method
-from tests.support.commerce.receipts import fresh, idr, transfer
+from tests.support.commerce.payments.methods import HOME
+from tests.support.commerce.payments.receipts import fresh, idr, transfer
+from tests.support.commerce.payments.settings import offer_every_method
 
 CLOTHES = {
     "Dress Laras": {"S": 189_000, "M": 189_000, "L": 189_000, "XXL": 199_000},

@@ -39,7 +39,7 @@ from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from tests.support import rows
 from tests.support.commerce.chat import ChatEnv
-from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.fakes.memory_journal import WorkerDied
 from tests.support.fakes.memory_provider import MemoryGateways, MemoryProvider
 from tests.support.fakes.scripted_model import Answer, says

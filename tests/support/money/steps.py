@@ -25,9 +25,9 @@ from commerce_agent.domain.value_objects.pricing import Percent, RefundItems, Ta
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
-from tests.support.commerce.payment_methods import HOME
-from tests.support.commerce.payment_settings import EVERY_METHOD, offer_every_method
-from tests.support.commerce.payments import service
+from tests.support.commerce.payments.methods import HOME
+from tests.support.commerce.payments.settings import EVERY_METHOD, offer_every_method
+from tests.support.commerce.payments.shop import service
 from tests.support.money.model import ON_HAND, Model, Sale
 
 ZONE = "Asia/Jakarta"

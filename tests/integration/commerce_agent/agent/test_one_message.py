@@ -9,8 +9,8 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import ask
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.consent import consent
-from tests.support.commerce.method_sales import a_sale, recap
-from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.commerce.payments.method_sales import a_sale, recap
+from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.commerce.sales import order
 from tests.support.fakes.scripted_model import asks, says
 

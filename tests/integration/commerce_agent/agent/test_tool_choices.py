@@ -6,7 +6,7 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import ask
-from tests.support.commerce.method_sales import a_sale, recap
+from tests.support.commerce.payments.method_sales import a_sale, recap
 from tests.support.commerce.sales import SEARCH, order, results
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 

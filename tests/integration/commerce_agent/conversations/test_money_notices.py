@@ -25,8 +25,8 @@ from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMe
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
-from tests.support.commerce.payment_methods import HOME
-from tests.support.commerce.payment_settings import EVERY_METHOD, offer_every_method, send_proof
+from tests.support.commerce.payments.methods import HOME
+from tests.support.commerce.payments.settings import EVERY_METHOD, offer_every_method, send_proof
 from tests.support.fakes.memory_provider import MemoryGateways
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shop_nights")]

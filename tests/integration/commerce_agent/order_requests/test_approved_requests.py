@@ -4,7 +4,7 @@ from commerce_agent.application.services.orders.corrections import Correction, C
 from shared.security.crypto import KeyRing
 from tests.support import rows
 from tests.support.commerce.clothes_shop import DRESS
-from tests.support.commerce.receipts import transfer, unsolved
+from tests.support.commerce.payments.receipts import transfer, unsolved
 from tests.support.fakes.fake_biteship import sandbox_shipping
 from tests.support.fakes.scripted_model import asks, says
 

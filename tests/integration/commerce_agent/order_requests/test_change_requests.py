@@ -5,7 +5,7 @@ import pytest
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from tests.support.commerce.clothes_shop import DRESS
-from tests.support.commerce.receipts import fresh, transfer
+from tests.support.commerce.payments.receipts import fresh, transfer
 from tests.support.fakes.scripted_model import asks, says
 
 pytestmark = pytest.mark.slow

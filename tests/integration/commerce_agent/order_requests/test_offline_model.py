@@ -1,7 +1,7 @@
 """The offline model takes no requests, so it leaves them to staff."""
 
 from tests.support.commerce.agent import ask
-from tests.support.commerce.receipts import transfer
+from tests.support.commerce.payments.receipts import transfer
 
 
 async def test_a_return_goes_to_a_person(open_shop):

@@ -7,7 +7,7 @@ from commerce_agent.domain.services.customer_texts.storefront import (
     read_basket_message,
 )
 from shared.kernel.cart import Cart, CartItem
-from tests.support.commerce.payments import PRICE
+from tests.support.commerce.payments.shop import PRICE
 
 
 async def test_an_edited_message_never_gives_a_wrong_basket_in_silence(payment_env):

@@ -7,7 +7,7 @@ from commerce_agent.application.services.payments.payment_service import Nothing
 from commerce_agent.domain.entities.order import IllegalOrderTransition
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentStatus
-from tests.support.commerce.payments import PRICE, PaymentEnv
+from tests.support.commerce.payments.shop import PRICE, PaymentEnv
 
 
 async def test_the_page_is_ended_before_the_goods_are_free(payment_env: PaymentEnv) -> None:

@@ -18,10 +18,10 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from tests.support import rows
 from tests.support.commerce import vouchers
-from tests.support.commerce.payment_methods import passes, placed, prove, shown
-from tests.support.commerce.payment_methods import shop as shop
-from tests.support.commerce.payment_settings import offer_every_method
-from tests.support.commerce.payments import PRICE, changed, record, reverse
+from tests.support.commerce.payments.methods import passes, placed, prove, shown
+from tests.support.commerce.payments.methods import shop as shop
+from tests.support.commerce.payments.settings import offer_every_method
+from tests.support.commerce.payments.shop import PRICE, changed, record, reverse
 
 pytestmark = pytest.mark.slow
 

@@ -18,8 +18,8 @@ from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSet
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.orders.receivables import SqlReceivableQueries
 from shared.kernel.money import Money
-from tests.support.commerce.payment_methods import passes, placed, shop, shown
-from tests.support.commerce.payments import service
+from tests.support.commerce.payments.methods import passes, placed, shop, shown
+from tests.support.commerce.payments.shop import service
 
 __all__ = ["shop"]
 pytestmark = pytest.mark.slow

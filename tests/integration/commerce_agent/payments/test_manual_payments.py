@@ -10,7 +10,7 @@ from commerce_agent.application.services.payments.corrections import NothingToRe
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from shared.kernel.money import CurrencyMismatch
-from tests.support.commerce.payments import TOTAL, record, reverse
+from tests.support.commerce.payments.shop import TOTAL, record, reverse
 
 
 async def test_concurrent_taps_pay_once_and_close_the_link(payment_env):

@@ -19,7 +19,7 @@ from commerce_agent.application.services.reports.figures import SalesRow
 from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
-from tests.support.commerce.payment_methods import shop as shop
+from tests.support.commerce.payments.methods import shop as shop
 from tests.support.money.model import ON_HAND
 from tests.support.money.return_steps import StepsWithReturns
 from tests.support.money.steps import PRICES, WEIGHTS, ZONE, NotNow

@@ -11,7 +11,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import No
 from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support import rows
-from tests.support.commerce.payments import PaymentEnv
+from tests.support.commerce.payments.shop import PaymentEnv
 
 
 @pytest.mark.parametrize(

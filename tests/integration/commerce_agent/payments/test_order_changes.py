@@ -11,7 +11,7 @@ from commerce_agent.application.services.orders.items import Shortfall
 from commerce_agent.domain.entities.order import RecapOutdated
 from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from shared.kernel.cart import Cart, CartItem
-from tests.support.commerce.payments import PRICE, changed
+from tests.support.commerce.payments.shop import PRICE, changed
 
 
 async def test_the_link_is_closed_first_and_the_stock_moves_with_consent(payment_env):

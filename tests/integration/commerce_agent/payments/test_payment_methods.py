@@ -11,10 +11,10 @@ from commerce_agent.domain.entities.order import IllegalOrderTransition, RecapOu
 from commerce_agent.domain.entities.payments.proof import NoProofWaiting
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.clock import utc_now
-from tests.support.commerce.payment_methods import passes, placed, prove, shown
-from tests.support.commerce.payment_methods import shop as shop
-from tests.support.commerce.payment_settings import offer_every_method
-from tests.support.commerce.payments import PRICE, record, reverse
+from tests.support.commerce.payments.methods import passes, placed, prove, shown
+from tests.support.commerce.payments.methods import shop as shop
+from tests.support.commerce.payments.settings import offer_every_method
+from tests.support.commerce.payments.shop import PRICE, record, reverse
 
 COD_TOTAL = 2 * PRICE + 2_000
 

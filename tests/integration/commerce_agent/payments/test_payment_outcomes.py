@@ -14,7 +14,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from shared.kernel.money import Money
 from tests.support import rows
-from tests.support.commerce.payments import PRICE, PaymentEnv, an_account
+from tests.support.commerce.payments.shop import PRICE, PaymentEnv, an_account
 from tests.support.fakes.memory_provider import MemoryProvider
 
 _S = TransactionState

@@ -6,8 +6,8 @@ from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.domain.entities.order import IllegalOrderTransition
 from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from tests.support.commerce.payments import PRICE, PaymentEnv
-from tests.support.commerce.receipts import at_once
+from tests.support.commerce.payments.receipts import at_once
+from tests.support.commerce.payments.shop import PRICE, PaymentEnv
 
 TOTAL = 2 * PRICE
 

@@ -19,7 +19,7 @@ from commerce_agent.domain.entities.payment import BadRefund
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from shared.kernel.money import Money
-from tests.support.commerce.payments import PRICE, PaymentEnv
+from tests.support.commerce.payments.shop import PRICE, PaymentEnv
 
 
 async def test_an_order_gets_a_page_that_ends_before_its_hold(payment_env: PaymentEnv) -> None:

@@ -6,9 +6,9 @@ from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooLow
 from shared.kernel.errors import Conflict
 from shared.kernel.money import Money
-from tests.support.commerce.payment_methods import passes, placed, prove
-from tests.support.commerce.payment_methods import shop as shop
-from tests.support.commerce.payments import record
+from tests.support.commerce.payments.methods import passes, placed, prove
+from tests.support.commerce.payments.methods import shop as shop
+from tests.support.commerce.payments.shop import record
 
 pytestmark = pytest.mark.slow
 

@@ -3,10 +3,9 @@
 import pytest
 
 from shared.kernel.errors import DomainError
-from tests.support.commerce.payment_methods import placed
-from tests.support.commerce.payment_methods import shop as shop
-from tests.support.commerce.payments import PRICE, TOTAL, service
-from tests.support.commerce.receipts import (
+from tests.support.commerce.payments.methods import placed
+from tests.support.commerce.payments.methods import shop as shop
+from tests.support.commerce.payments.receipts import (
     TRANSFER,
     apply,
     at_once,
@@ -15,6 +14,7 @@ from tests.support.commerce.receipts import (
     transfer,
     unsolved,
 )
+from tests.support.commerce.payments.shop import PRICE, TOTAL, service
 
 pytestmark = pytest.mark.slow
 

@@ -20,10 +20,10 @@ from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from shared.kernel.clock import utc_now
-from tests.support.commerce.payment_methods import passes, placed, prove
-from tests.support.commerce.payment_methods import shop as shop
-from tests.support.commerce.payments import PRICE, TOTAL, record, reverse, service
-from tests.support.commerce.receipts import TRANSFER, apply, fresh, idr, transfer, unsolved
+from tests.support.commerce.payments.methods import passes, placed, prove
+from tests.support.commerce.payments.methods import shop as shop
+from tests.support.commerce.payments.receipts import TRANSFER, apply, fresh, idr, transfer, unsolved
+from tests.support.commerce.payments.shop import PRICE, TOTAL, record, reverse, service
 
 pytestmark = pytest.mark.slow
 

@@ -2,7 +2,7 @@
 
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
-from tests.support.commerce.payments import PRICE, PaymentEnv
+from tests.support.commerce.payments.shop import PRICE, PaymentEnv
 
 
 async def test_a_day_is_compared_once_with_the_providers_books(payment_env: PaymentEnv) -> None:

@@ -5,9 +5,9 @@ import pytest
 from commerce_agent.application.services.payments.refunds import RefundRequest
 from commerce_agent.domain.entities.payment import RefundInProgress
 from commerce_agent.domain.value_objects.pricing import NothingToRestock, RefundItems
-from tests.support.commerce.payments import PRICE, record
-from tests.support.commerce.payments import payment_env as payment_env
-from tests.support.commerce.wired_shop import wire
+from tests.support.commerce.payments.shop import PRICE, record
+from tests.support.commerce.payments.shop import payment_env as payment_env
+from tests.support.commerce.payments.wired_shop import wire
 from tests.support.fakes.fake_xendit import FakeXendit
 
 pytestmark = pytest.mark.slow

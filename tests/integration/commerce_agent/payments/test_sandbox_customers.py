@@ -13,7 +13,7 @@ from commerce_agent.infrastructure.payment.payment_gateways import open_payment_
 from shared.config.settings import HttpSettings, PlatformSettings
 from shared.security.crypto import KeyRing
 from tests.support import rows
-from tests.support.commerce.payments import PaymentEnv
+from tests.support.commerce.payments.shop import PaymentEnv
 
 
 @pytest_asyncio.fixture(loop_scope="session")

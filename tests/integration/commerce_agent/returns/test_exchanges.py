@@ -25,8 +25,8 @@ from commerce_agent.domain.value_objects.pricing import (
     TaxRule,
 )
 from shared.kernel.clock import utc_now
-from tests.support.commerce.payments import reverse
-from tests.support.commerce.receipts import at_once, fresh, transfer, unsolved
+from tests.support.commerce.payments.receipts import at_once, fresh, transfer, unsolved
+from tests.support.commerce.payments.shop import reverse
 from tests.support.commerce.returns import SHIPPING
 
 

@@ -16,8 +16,8 @@ from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifie
 from shared.cache.memory import MemoryCache
 from shared.security.crypto import KeyRing
 from tests.support import rows
-from tests.support.commerce.payment_methods import prove
-from tests.support.commerce.receipts import fresh, transfer, unsolved
+from tests.support.commerce.payments.methods import prove
+from tests.support.commerce.payments.receipts import fresh, transfer, unsolved
 from tests.support.fakes.fake_biteship import sandbox_shipping
 
 pytestmark = pytest.mark.slow

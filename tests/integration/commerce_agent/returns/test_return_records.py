@@ -25,7 +25,7 @@ from commerce_agent.domain.value_objects.whatsapp_templates import TemplateConte
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from shared.kernel.clock import utc_now
 from tests.support import rows
-from tests.support.commerce.receipts import transfer
+from tests.support.commerce.payments.receipts import transfer
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from shared.kernel.ids import new_id
-from tests.support.commerce.receipts import at_once, fresh, transfer, unsolved
+from tests.support.commerce.payments.receipts import at_once, fresh, transfer, unsolved
 
 
 async def paid_by_link(boutique, shop, units):

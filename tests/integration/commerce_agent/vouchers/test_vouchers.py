@@ -21,8 +21,8 @@ from commerce_agent.domain.entities.voucher import (
 from commerce_agent.domain.services.customer_texts.orders import recap_text
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.pricing import Discount, RefundItems
-from tests.support.commerce.payments import PRICE
-from tests.support.commerce.payments import payment_env as payment_env
+from tests.support.commerce.payments.shop import PRICE
+from tests.support.commerce.payments.shop import payment_env as payment_env
 from tests.support.commerce.vouchers import a_basket, a_customer, a_voucher, confirm, shown
 from tests.support.locks import until_blocked
 

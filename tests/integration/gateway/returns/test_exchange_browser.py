@@ -13,7 +13,7 @@ from tests.support.commerce.clothes_shop import DRESS
 from tests.support.commerce.exchange_chat import exchange_script
 from tests.support.commerce.exchange_chat import shop_chat as shop_chat
 from tests.support.commerce.exchange_chat import staff as staff
-from tests.support.commerce.method_sales import Photos
+from tests.support.commerce.payments.method_sales import Photos
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member
 from tests.support.gateway.served import served

@@ -12,7 +12,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
-from tests.support.commerce.payment_settings import send_proof
+from tests.support.commerce.payments.settings import send_proof
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.console import text_of
 from tests.support.gateway.orders import SELLING

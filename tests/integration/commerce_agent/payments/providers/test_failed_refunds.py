@@ -9,8 +9,8 @@ import pytest_asyncio
 
 from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.value_objects.payments import PaymentStatus
-from tests.support.commerce.payments import PRICE, PaymentEnv
-from tests.support.commerce.wired_shop import wire
+from tests.support.commerce.payments.shop import PRICE, PaymentEnv
+from tests.support.commerce.payments.wired_shop import wire
 from tests.support.fakes.fake_xendit import FakeXendit
 
 Paid: TypeAlias = tuple[PaymentEnv, FakeXendit, Payment]

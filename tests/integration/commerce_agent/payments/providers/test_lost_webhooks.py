@@ -7,7 +7,7 @@ import pytest
 from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.domain.value_objects.ids import CustomerId
 from tests.support import rows
-from tests.support.commerce.payments import PRICE, PaymentEnv
+from tests.support.commerce.payments.shop import PRICE, PaymentEnv
 
 _S = TransactionState
 _UNPAID = (_S.PENDING, _S.PAID, _S.PAID, _S.FAILED, _S.EXPIRED)

@@ -8,8 +8,8 @@ import pytest_asyncio
 
 from commerce_agent.domain.services.customer_texts.payments import payment_text
 from commerce_agent.domain.value_objects.payments import PaymentStatus
-from tests.support.commerce.payments import PaymentEnv
-from tests.support.commerce.wired_shop import WiredShop, wire
+from tests.support.commerce.payments.shop import PaymentEnv
+from tests.support.commerce.payments.wired_shop import WiredShop, wire
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_waha import Status
 

@@ -18,9 +18,9 @@ from commerce_agent.domain.value_objects.payments import PaymentCode
 from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from shared.media.folder import MediaFolder
 from tests.support import rows
-from tests.support.commerce.payment_methods import started
-from tests.support.commerce.payments import PaymentEnv, changed
-from tests.support.commerce.wired_shop import WiredShop, wire
+from tests.support.commerce.payments.methods import started
+from tests.support.commerce.payments.shop import PaymentEnv, changed
+from tests.support.commerce.payments.wired_shop import WiredShop, wire
 from tests.support.fakes import fake_midtrans, fake_xendit_payments
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_waha import Reset, Status

@@ -27,7 +27,7 @@ from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
 from shared.security.crypto import KeyRing
 from tests.support import rows
-from tests.support.commerce.payments import PaymentEnv
+from tests.support.commerce.payments.shop import PaymentEnv
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_provider import FakeProvider
 from tests.support.fakes.fake_xendit import FakeXendit

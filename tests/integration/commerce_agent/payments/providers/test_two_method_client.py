@@ -13,7 +13,7 @@ from commerce_agent.application.ports.payments.gateway import (
     TransactionStatus,
 )
 from commerce_agent.infrastructure.payment.payment_gateways import PaymentProviders
-from tests.support.commerce.wired_shop import wire
+from tests.support.commerce.payments.wired_shop import wire
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 
 

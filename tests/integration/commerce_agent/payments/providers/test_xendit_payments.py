@@ -6,8 +6,8 @@ import orjson
 import pytest
 import pytest_asyncio
 
-from tests.support.commerce.payments import PaymentEnv
-from tests.support.commerce.wired_shop import WiredShop, wire
+from tests.support.commerce.payments.shop import PaymentEnv
+from tests.support.commerce.payments.wired_shop import WiredShop, wire
 from tests.support.fakes.fake_waha import Status
 from tests.support.fakes.fake_xendit import FakeXendit
 

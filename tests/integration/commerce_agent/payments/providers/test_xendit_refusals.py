@@ -4,8 +4,8 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
-from tests.support.commerce.payment_methods import started
-from tests.support.commerce.wired_shop import wire
+from tests.support.commerce.payments.methods import started
+from tests.support.commerce.payments.wired_shop import wire
 from tests.support.fakes.fake_waha import Delay, Status
 from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 

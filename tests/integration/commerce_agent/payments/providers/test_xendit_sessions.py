@@ -6,8 +6,8 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.services.payments.payment_account_service import PaymentAccountProbe
-from tests.support.commerce.payments import PaymentEnv
-from tests.support.commerce.wired_shop import WiredShop, wire
+from tests.support.commerce.payments.shop import PaymentEnv
+from tests.support.commerce.payments.wired_shop import WiredShop, wire
 from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 
 Shop = WiredShop[FakeXenditPayments]

@@ -17,7 +17,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import CodRule, PaymentMethod, PaymentSettings
 from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, OrderFact, TurnFacts
 from shared.kernel.money import Money
-from tests.support.commerce.payment_settings import EVERY_METHOD
+from tests.support.commerce.payments.settings import EVERY_METHOD
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from shared.kernel.ids import TenantId
 from tests.support.servers.postgres import PostgresForTests
 from tests.support.servers.stack import Json, Stack
 
-GUIDE = Path(__file__).parents[2] / "docs" / "jobs.md"
+GUIDE = Path(__file__).parents[3] / "docs" / "jobs.md"
 OFFLINE = {"prompt": "Jam berapa toko buka?", "config_name": "offline"}
 
 

@@ -7,8 +7,8 @@ from commerce_agent.application.services.payments.proofs import PaymentProofServ
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
-from tests.support.commerce.payment_settings import offer_every_method, send_proof
-from tests.support.commerce.payments import service
+from tests.support.commerce.payments.settings import offer_every_method, send_proof
+from tests.support.commerce.payments.shop import service
 
 HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5, Bandung")
 

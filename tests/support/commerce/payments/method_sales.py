@@ -3,7 +3,7 @@
 from functools import partial
 
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.commerce.sales import ADD, QUOTE, SEARCH, recap_sent
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 

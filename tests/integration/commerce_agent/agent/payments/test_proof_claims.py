@@ -9,7 +9,7 @@ from commerce_agent.application.services.orders.order_service import OrderServic
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from tests.support.commerce.agent import ask
-from tests.support.commerce.method_sales import Photos, a_sale, recap
+from tests.support.commerce.payments.method_sales import Photos, a_sale, recap
 from tests.support.commerce.sales import order
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 from tests.support.fakes.waha_webhooks import file

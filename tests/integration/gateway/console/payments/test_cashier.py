@@ -8,7 +8,7 @@ import pytest
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
-from tests.support.commerce.payment_settings import send_proof
+from tests.support.commerce.payments.settings import send_proof
 from tests.support.gateway.app import a_key, a_member, is_problem
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.orders import orders_api as orders_api

@@ -13,7 +13,7 @@ from commerce_agent.infrastructure.payment.xendit_client import XenditClient
 from commerce_agent.infrastructure.payment.xendit_payments_client import XenditPaymentsClient
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import ask
-from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_waha import Hang, Reset, Status
 from tests.support.fakes.fake_xendit_payments import FakeXenditPayments

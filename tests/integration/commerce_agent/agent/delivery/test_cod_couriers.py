@@ -19,7 +19,7 @@ from tests.support import rows
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.delivery import order_to_surabaya, quote
 from tests.support.commerce.delivery import shop as shop
-from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.fakes.fake_biteship import KEY, FakeBiteship
 from tests.support.fakes.fake_waha import Delay, Status
 from tests.support.fakes.scripted_model import says

@@ -9,8 +9,8 @@ from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import ask
-from tests.support.commerce.method_sales import Photos, a_sale, recap
-from tests.support.commerce.payment_settings import send_proof
+from tests.support.commerce.payments.method_sales import Photos, a_sale, recap
+from tests.support.commerce.payments.settings import send_proof
 from tests.support.commerce.sales import order, results
 from tests.support.fakes.scripted_model import asks, says
 from tests.support.fakes.waha_webhooks import file

@@ -6,7 +6,7 @@ from collections.abc import Awaitable
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
-from tests.support.commerce.payments import service
+from tests.support.commerce.payments.shop import service
 
 TRANSFER = ManualMethod.BANK_TRANSFER
 
