@@ -1,4 +1,4 @@
-"""Shared test helpers live in tests/support, and no test folder grows too large."""
+"""Shared test helpers live in tests/support, and no folder of the repository grows too large."""
 
 import re
 from collections import Counter
@@ -6,7 +6,8 @@ from pathlib import Path
 
 TESTS = Path(__file__).parents[1]
 MODULES = sorted(TESTS.rglob("*.py"))
-MAX_MODULES_PER_FOLDER = 27
+MAX_MODULES_PER_FOLDER = 25
+MIGRATIONS = "shared/persistence/migrations/versions"
 IMPORT_FROM_TESTS = re.compile(
     r"^ *(?:from|import) tests\b[\w.]*(?: import (?:\([^)]*|.*))?", re.MULTILINE
 )
@@ -24,8 +25,14 @@ def test_nothing_imports_a_conftest_or_a_test_module() -> None:
 
 
 def test_no_folder_holds_too_many_modules() -> None:
-    counts = Counter(path.parent for path in MODULES if path.stem != "__init__")
-    assert {folder: n for folder, n in counts.items() if n > MAX_MODULES_PER_FOLDER} == {}
+    counts = Counter(
+        path.parent.relative_to(TESTS.parent).as_posix()
+        for top in ("shared", "services", "cli", "bench", "tests")
+        for path in (TESTS.parent / top).rglob("*.py")
+        if path.stem != "__init__"
+    )
+    too_large = {folder for folder, n in counts.items() if n > MAX_MODULES_PER_FOLDER}
+    assert too_large == {MIGRATIONS}, "group the modules in feature folders"
 
 
 def test_every_folder_with_tests_is_run(pytestconfig) -> None:
