@@ -5,11 +5,13 @@ import os
 import random
 from collections.abc import AsyncIterator, Callable, Generator, Iterator
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 import pytest
 import pytest_asyncio
 import structlog
+from pwdlib.hashers.argon2 import Argon2Hasher
 
 from commerce_agent.domain.services.payments import deadlines as payment_deadlines
 from shared.config.env_file import PATH_VARIABLE
@@ -98,6 +100,15 @@ def always_daytime() -> Iterator[Callable[..., datetime]]:
 def shop_nights(always_daytime: Callable[..., datetime], monkeypatch: pytest.MonkeyPatch) -> None:
     """Let nights and closing hours move deadlines, for a test that sets the clock itself."""
     monkeypatch.setattr(payment_deadlines, "next_daytime", always_daytime)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def cheap_hashes() -> Iterator[None]:
+    """Hash passwords with little work. Services that run as processes use the real cost."""
+    cheap = partial(Argon2Hasher, time_cost=1, memory_cost=64, parallelism=1)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("gateway.application.services.auth.passwords.Argon2Hasher", cheap)
+        yield
 
 
 @pytest.fixture(scope="session", autouse=True)

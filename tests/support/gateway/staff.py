@@ -1,24 +1,14 @@
 """Adding members and signing them in over HTTP."""
 
-import pytest
 import pytest_asyncio
-from pwdlib.hashers.argon2 import Argon2Hasher
 
-from gateway.application.services.auth import passwords
 from tests.support.gateway.app import a_key, running, settings_for
 
 PASSWORD = "kopi susu gula aren"
 
 
-@pytest.fixture
-def cheap_hashes(monkeypatch):
-    monkeypatch.setattr(
-        passwords, "Argon2Hasher", lambda: Argon2Hasher(time_cost=1, memory_cost=64, parallelism=1)
-    )
-
-
 @pytest_asyncio.fixture(loop_scope="session")
-async def api(gateway_db, cheap_hashes, tmp_path):
+async def api(gateway_db, tmp_path):
     """A gateway that has seen no failed sign-in of this client."""
     await gateway_db.execute("DELETE FROM login_failures")
     async with running(settings_for(gateway_db, media_dir=tmp_path)) as http:

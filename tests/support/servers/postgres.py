@@ -12,7 +12,7 @@ import tempfile
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Self
 from uuid import uuid4
@@ -25,6 +25,7 @@ from ai_platform.embedded.postgres import SUPERUSER, EmbeddedPostgres
 from shared.config.settings import DatabaseSettings
 from shared.persistence.migrate import migrate
 from shared.persistence.roles import OWNER, RUNTIME, create_database, create_roles
+from tests.support.servers.database_clock import set_clock
 from tests.support.servers.reused_database import ReusedDatabase
 
 _PASSWORD = "platform-tests"
@@ -96,21 +97,13 @@ class TestDatabase:
 
     async def jump(self, seconds: float) -> None:
         """Move this database's clock, as seen by every due time and lease."""
-        await self._set_clock(f"SELECT clock_timestamp() + interval '{seconds} seconds'")
+        async with self.admin() as connection:
+            await set_clock(connection, shift=timedelta(seconds=seconds))
 
     async def freeze(self, at: datetime) -> None:
         """Stop this database's clock at a moment, until the next `freeze` or `jump`."""
-        await self._set_clock(f"SELECT timestamptz '{at.isoformat()}'")
-
-    async def _set_clock(self, clock: str) -> None:
-        if clock == await self.fetchval(
-            "SELECT prosrc FROM pg_proc WHERE proname = 'platform_now'"
-        ):
-            return  # a new function costs every connection its plans
-        await self.execute(
-            "CREATE OR REPLACE FUNCTION platform_now() RETURNS timestamptz LANGUAGE sql STABLE AS "
-            f"$${clock}$$"
-        )
+        async with self.admin() as connection:
+            await set_clock(connection, stop_at=at)
 
 
 @asynccontextmanager

@@ -12,6 +12,7 @@ import asyncpg
 from sqlalchemy.ext.asyncio import AsyncEngine
 
 from shared.persistence.database import make_engine
+from tests.support.servers.database_clock import set_clock
 
 MAX_DELETED_ROWS = 20_000
 """Nothing vacuums the database, so it is replaced before dead rows slow it down."""
@@ -19,12 +20,11 @@ _TABLES = """
     SELECT oid::regclass::text FROM pg_class
     WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'
 """
-_CLOCK = "SELECT pg_get_functiondef('platform_now'::regproc)"
 _SCHEMA_VERSION = """
     SELECT md5(string_agg(version, ' ' ORDER BY version)) FROM (
         SELECT concat(xmin, '/', reltuples) FROM pg_class WHERE oid >= 16384
         UNION ALL SELECT xmin::text FROM pg_attribute WHERE attrelid >= 16384
-        UNION ALL SELECT xmin::text FROM pg_proc WHERE oid >= 16384 AND proname <> 'platform_now'
+        UNION ALL SELECT xmin::text FROM pg_proc WHERE oid >= 16384
         UNION ALL SELECT xmin::text FROM pg_constraint WHERE oid >= 16384
         UNION ALL SELECT xmin::text FROM pg_namespace WHERE nspname !~ '^pg_'
         UNION ALL SELECT xmin::text FROM pg_policy
@@ -94,7 +94,7 @@ class ReusedDatabase:
         )
         seeds = await self._admin.fetch(f"{inserts} UNION ALL {_SEQUENCES}")
         self._restore_seeds = "; ".join(statement for (statement,) in seeds)
-        self._clock = await self._admin.fetchval(_CLOCK)
+        await set_clock(self._admin)
         self._schema_version = await self._admin.fetchval(_SCHEMA_VERSION)
         _by_url[self._url] = self
 
@@ -114,12 +114,11 @@ class ReusedDatabase:
         try:
             if await self._admin.fetchval(_SCHEMA_VERSION) != self._schema_version:
                 return False
-            if await self._admin.fetchval(_CLOCK) != self._clock:
-                await self._admin.execute(self._clock)
             self._deleted_rows += await self._admin.fetchval(self._delete_rows)
         except (asyncpg.LockNotAvailableError, asyncpg.ConnectionDoesNotExistError):
             return False
         await self._admin.execute(self._restore_seeds)
+        await set_clock(self._admin)
         return self._deleted_rows <= MAX_DELETED_ROWS
 
     def _is_in_use(self) -> bool:

@@ -107,7 +107,7 @@ async def test_work_of_a_tenant_that_is_gone_is_seen(story: Story) -> None:
 
 
 async def test_scheduled_or_running_work_is_not_reported_as_late(story: Story) -> None:
-    await stop_clock(story, 60)  # however long the tests before have taken
+    await story.db.freeze(story.at(60))  # however long the tests before have taken
     later, long_ago = story.at(3600), story.at(LONG_AGO)
     turn = {"key": story.conversation.id, "available_at": later}
     await story.work("conversation.turn", **turn)
@@ -159,18 +159,10 @@ async def test_the_bound_is_lease_sweep_and_work_after_the_last_fault(story: Sto
     quick = Bounds(lease=second, sweep=2 * second, work=3 * second)
     after_a_fault = replace(quick, faults_until=story.at(200))
     for bounds, limit in ((Bounds(), 155), (quick, 106), (after_a_fault, 206)):
-        await stop_clock(story, limit)
+        await story.db.freeze(story.at(limit))
         assert await audit(story.db, bounds=bounds) == []
-        await stop_clock(story, limit + 0.001)
+        await story.db.freeze(story.at(limit + 0.001))
         assert told(await audit(story.db, bounds=bounds)) == late
-
-
-async def stop_clock(story: Story, seconds: float) -> None:
-    """It is that many seconds into the story, and stays so."""
-    await story.db.execute(
-        "CREATE OR REPLACE FUNCTION platform_now() RETURNS timestamptz LANGUAGE sql STABLE AS "
-        f"$$SELECT timestamptz '{story.at(seconds).isoformat()}'$$"
-    )
 
 
 # -- what looks broken and is not ----------------------------------------------------------------

@@ -17,7 +17,6 @@ from tests.support.gateway.mcp import connected, result
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.staff import add_member, sign_in
 from tests.support.gateway.staff import api as api
-from tests.support.gateway.staff import cheap_hashes as cheap_hashes
 from tests.support.gateway.vouchers import place, rupiah
 
 

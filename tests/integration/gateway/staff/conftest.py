@@ -1,4 +1,3 @@
 """Members who are added and sign in over HTTP."""
 
 from tests.support.gateway.staff import api as api
-from tests.support.gateway.staff import cheap_hashes as cheap_hashes

@@ -9,7 +9,7 @@ from tests.support.gateway.app import a_key, a_shop, is_problem, running, settin
 from tests.support.gateway.staff import PASSWORD, sign_in
 
 
-async def test_a_stored_password_stays_with_whoever_set_it(postgres, cheap_hashes):
+async def test_a_stored_password_stays_with_whoever_set_it(postgres):
     database = await postgres.database(migrated=False)
     try:
         await migrate(database.owner_url, "0033")
