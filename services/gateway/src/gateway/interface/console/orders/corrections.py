@@ -26,11 +26,10 @@ from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on
 from gateway.interface.console.orders.actions import order_dialog
 from gateway.interface.console.orders.new_order import (
     ItemsForm,
-    Search,
     parse_location,
     stock_errors,
 )
