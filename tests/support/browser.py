@@ -24,6 +24,8 @@ from playwright.async_api import (
     expect,
 )
 
+from tests.support.waiting import TIMEOUT_SECONDS
+
 CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium")
 """The same engine; the whole browser also draws its own toolbar for each window."""
 _ARGUMENTS = (
@@ -70,14 +72,15 @@ def without_waiting() -> Iterator[None]:
         _is_waiting.reset(token)
 
 
-def _waiting(method, *, before):
+def _waiting(method, *, is_action):
     @functools.wraps(method)
     async def act(self, *args, **kwargs):
         page = self if isinstance(self, Page) else self.page
-        if before:
+        if is_action:
             await ready(page)
         result = await method(self, *args, **kwargs)
-        await ready(page, frames=1)  # a dialog's answer starts its request in the next frame
+        # a dialog's answer starts its request in the next frame
+        await ready(page, frames=1 if is_action else 0)
         return result
 
     return act
@@ -92,14 +95,14 @@ def _wait_in_every_action() -> None:
 
     Page.keyboard = property(keyboard)
     for name in _NAVIGATIONS:
-        setattr(Page, name, _waiting(getattr(Page, name), before=False))
+        setattr(Page, name, _waiting(getattr(Page, name), is_action=False))
     for kind, names in _ACTIONS.items():
         for name in names:
-            setattr(kind, name, _waiting(getattr(kind, name), before=True))
+            setattr(kind, name, _waiting(getattr(kind, name), is_action=True))
 
 
 _wait_in_every_action()
-expect.set_options(timeout=30_000)  # as long as Playwright gives an action
+expect.set_options(timeout=TIMEOUT_SECONDS * 1000)
 
 
 @asynccontextmanager
@@ -124,6 +127,7 @@ async def looking(
     troubles: list[str] = []
     context.setdefault("locale", "en-GB")
     surroundings = await browser.new_context(timezone_id="Asia/Jakarta", **context)
+    surroundings.set_default_timeout(TIMEOUT_SECONDS * 1000)
     page = await surroundings.new_page()
     # "info" is Chromium's own remarks, such as on an autofocus that a test's typing came before
     page.on(
