@@ -244,7 +244,8 @@ class Running:
                 """
                 SELECT NOT EXISTS (
                     SELECT FROM queue_messages
-                    WHERE available_at < now() OR kind NOT IN ('payment.check', 'channel.repair')
+                    WHERE available_at < now()
+                      OR kind NOT IN ('payment.check', 'channel.repair', 'shipment.sync')
                       AND available_at < now() + interval '1 minute')
                   AND NOT EXISTS (
                     SELECT FROM webhook_endpoints p JOIN domain_events e USING (tenant_id)

@@ -186,7 +186,7 @@ class TestRelease03(TestRelease02):
         collected = booking["destination"]["cash_on_delivery"]["amount"]
         assert collected == dresses.facts["orders"]["cod_to_book"]["amount_due"]
         order = await dresses.read(f"/orders/{dresses.facts['order_ids']['cod_to_book']}")
-        assert order["tracking"] == booking["courier"]["waybill_id"]
+        assert order["tracking"] == f"JNE {booking['courier']['waybill_id']}"
         assert [each["status"] for each in await dresses.get("/shipments")] == ["booked"]
 
     async def test_the_rest_of_a_deposit_can_be_paid(self, upgraded, dresses):
