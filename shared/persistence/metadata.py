@@ -1,10 +1,10 @@
-"""The SQLAlchemy MetaData of all tables, and builders for common columns and indexes."""
+"""The SQLAlchemy MetaData of all tables, and builders for common columns, keys and indexes."""
 
 from collections.abc import Iterable
 from enum import StrEnum
 from typing import Any
 
-from sqlalchemy import Column, DateTime, Index, MetaData, text
+from sqlalchemy import Column, DateTime, ForeignKeyConstraint, Index, MetaData, text
 from sqlalchemy.dialects.postgresql import UUID
 
 metadata = MetaData(
@@ -39,6 +39,14 @@ def timestamp_column(name: str, *, required: bool = False, now: bool = False) ->
         nullable=not (required or now),
         server_default=NOW if now else None,
     )
+
+
+def belongs_to(table: str, column: str | None = None, **options: Any) -> ForeignKeyConstraint:
+    """Build the foreign key to the row's tenant or, by ``column``, to a row of the same tenant."""
+    if column is None:
+        return ForeignKeyConstraint(["tenant_id"], [f"{table}.id"], **options)
+    target = [f"{table}.tenant_id", f"{table}.id"]
+    return ForeignKeyConstraint(["tenant_id", column], target, **options)
 
 
 def full_text_index(name: str) -> Index:

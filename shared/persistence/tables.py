@@ -10,7 +10,6 @@ from sqlalchemy import (
     CheckConstraint,
     Column,
     Computed,
-    ForeignKeyConstraint,
     Identity,
     Index,
     Integer,
@@ -26,6 +25,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 from sqlalchemy.types import UserDefinedType
 
 from shared.persistence.metadata import (
+    belongs_to,
     full_text_index,
     lookup_index,
     metadata,
@@ -113,7 +113,7 @@ channels = Table(
     timestamp_column("state_as_of"),
     Column("messaging_limit", Integer),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
     CheckConstraint("kind in ('waha', 'simulator', 'whatsapp_cloud')", name="kind"),
     CheckConstraint(
@@ -288,7 +288,7 @@ sends = Table(
     Column("is_generated", Boolean, nullable=False, server_default=text("false")),
     Column("failed_ids", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
+    belongs_to("channels", "channel_id"),
     UniqueConstraint("tenant_id", "conversation_id", "seq"),
     lookup_index("ix_sends_reserved", "reserved_id"),
     lookup_index("ix_sends_native", "native_id"),
@@ -339,7 +339,7 @@ simulator_customers = Table(
     Column("name", Text, nullable=False),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "channel_id", "address"),
-    ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
+    belongs_to("channels", "channel_id"),
 )
 """Simulated customers, with their WhatsApp display names."""
 
@@ -356,7 +356,7 @@ simulator_messages = Table(
     timestamp_column("seen_at"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "channel_id", "native_id"),
-    ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
+    belongs_to("channels", "channel_id"),
     Index(
         "ix_simulator_messages_chat",
         "tenant_id",
@@ -421,7 +421,7 @@ jobs = Table(
     Column("max_retries", Integer, nullable=False, server_default="3"),
     timestamp_column("next_retry_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "batch_id"], ["job_batches.tenant_id", "job_batches.id"]),
+    belongs_to("job_batches", "batch_id"),
     Index("ix_jobs_recent", "tenant_id", text("created_at DESC"), text("id DESC")),
     Index("ix_jobs_status_recent", "tenant_id", "status", text("created_at DESC"), text("id DESC")),
     lookup_index("ix_jobs_batch", "batch_id"),
@@ -488,9 +488,7 @@ job_attempts = Table(
     Column("outcome", Text, nullable=False),
     Column("error", Text),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "job_id"], ["jobs.tenant_id", "jobs.id"], ondelete="CASCADE"
-    ),
+    belongs_to("jobs", "job_id", ondelete="CASCADE"),
     UniqueConstraint("tenant_id", "job_id", "number"),
     CheckConstraint("agent ~ '^[a-z][a-z0-9_]*$'", name="agent"),
     CheckConstraint("number >= 1 and run >= 1 and milliseconds >= 0", name="numbers"),

@@ -7,7 +7,6 @@ from sqlalchemy import (
     BigInteger,
     CheckConstraint,
     Column,
-    ForeignKeyConstraint,
     Index,
     Integer,
     PrimaryKeyConstraint,
@@ -42,14 +41,7 @@ from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.mapping import from_row
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
-
-
-def _belongs_to(table: str, column: str, *, name: str) -> ForeignKeyConstraint:
-    return ForeignKeyConstraint(
-        ["tenant_id", column], [f"{table}.tenant_id", f"{table}.id"], ondelete="CASCADE", name=name
-    )
-
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 price_lists = Table(
     "price_lists",
@@ -61,7 +53,7 @@ price_lists = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
 )
 
@@ -73,8 +65,10 @@ list_prices = Table(
     Column("variant_id", Uuid, nullable=False),
     Column("price", BigInteger, nullable=False),
     PrimaryKeyConstraint("tenant_id", "price_list_id", "variant_id"),
-    _belongs_to("price_lists", "price_list_id", name="fk_price_list_prices_list"),
-    _belongs_to("variants", "variant_id", name="fk_price_list_prices_variant"),
+    belongs_to(
+        "price_lists", "price_list_id", ondelete="CASCADE", name="fk_price_list_prices_list"
+    ),
+    belongs_to("variants", "variant_id", ondelete="CASCADE", name="fk_price_list_prices_variant"),
     CheckConstraint("price >= 0", name="price"),
     Index("ix_price_list_prices_variant", "tenant_id", "variant_id"),
 )
@@ -86,8 +80,12 @@ list_customers = Table(
     Column("customer_id", Uuid, nullable=False),
     Column("price_list_id", Uuid, nullable=False),
     PrimaryKeyConstraint("tenant_id", "customer_id"),
-    _belongs_to("price_lists", "price_list_id", name="fk_price_list_customers_list"),
-    _belongs_to("customers", "customer_id", name="fk_price_list_customers_customer"),
+    belongs_to(
+        "price_lists", "price_list_id", ondelete="CASCADE", name="fk_price_list_customers_list"
+    ),
+    belongs_to(
+        "customers", "customer_id", ondelete="CASCADE", name="fk_price_list_customers_customer"
+    ),
     Index("ix_price_list_customers_list", "tenant_id", "price_list_id"),
 )
 """The list of each customer who has one."""

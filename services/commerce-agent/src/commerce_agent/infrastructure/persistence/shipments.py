@@ -6,7 +6,6 @@ from sqlalchemy import (
     BigInteger,
     Boolean,
     Column,
-    ForeignKeyConstraint,
     Index,
     Integer,
     PrimaryKeyConstraint,
@@ -40,6 +39,7 @@ from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import (
+    belongs_to,
     lookup_index,
     metadata,
     sql_list,
@@ -77,7 +77,7 @@ shipments = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
+    belongs_to("orders", "order_id"),
     Index("ix_shipments_order", "order_id"),
     Index(
         "uq_shipments_live",

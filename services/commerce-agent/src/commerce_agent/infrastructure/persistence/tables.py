@@ -7,7 +7,6 @@ from sqlalchemy import (
     Column,
     Computed,
     DateTime,
-    ForeignKeyConstraint,
     Index,
     Integer,
     LargeBinary,
@@ -22,6 +21,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TSVECTOR, UUID
 
 from shared.persistence.metadata import (
     NOW,
+    belongs_to,
     full_text_index,
     lookup_index,
     metadata,
@@ -53,7 +53,7 @@ customers = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     Index("ix_customers_tenant_id_phone", "tenant_id", "phone"),
     lookup_index("ix_customers_marketing_withdrawn", "marketing_withdrawn_at"),
     lookup_index("ix_customers_moved", "moved_at"),
@@ -71,7 +71,7 @@ customer_aliases = Table(
     Column("customer_id", UUID, nullable=False),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "address"),
-    ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),
+    belongs_to("customers", "customer_id"),
     Index("ix_customer_aliases_hidden", "tenant_id", postgresql_where=text("address like '%@lid'")),
     Index("ix_customer_aliases_customer", "tenant_id", "customer_id"),
 )
@@ -130,10 +130,10 @@ conversations = Table(
     timestamp_column("attended_at"),
     timestamp_column("redirected_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
-    ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),
+    belongs_to("channels", "channel_id"),
+    belongs_to("customers", "customer_id"),
     UniqueConstraint("tenant_id", "channel_id", "customer_id"),
-    ForeignKeyConstraint(["tenant_id", "assignee"], ["memberships.tenant_id", "memberships.id"]),
+    belongs_to("memberships", "assignee"),
     Index(
         "ix_conversations_latest", "tenant_id", text(f"{LAST_ACTIVITY_SQL} DESC"), text("id DESC")
     ),
@@ -189,10 +189,8 @@ messages = Table(
     timestamp_column("edited_at"),
     timestamp_column("revoked_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
-    ForeignKeyConstraint(
-        ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
-    ),
+    belongs_to("channels", "channel_id"),
+    belongs_to("conversations", "conversation_id"),
     UniqueConstraint("tenant_id", "channel_id", "direction", "kind", "native_id"),
     Index("ix_messages_thread", "tenant_id", "conversation_id", "received_at"),
     lookup_index("ix_messages_answered_by", "answered_by"),
@@ -276,9 +274,7 @@ turns = Table(
     timestamp_column("started_at", now=True),
     timestamp_column("ended_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
-    ),
+    belongs_to("conversations", "conversation_id"),
     Index(
         "uq_turns_open",
         "tenant_id",
@@ -308,7 +304,7 @@ turn_steps = Table(
     Column("milliseconds", Integer),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "turn_id", "step", "call"),
-    ForeignKeyConstraint(["tenant_id", "turn_id"], ["turns.tenant_id", "turns.id"]),
+    belongs_to("turns", "turn_id"),
     CheckConstraint("kind in ('read', 'model', 'tool', 'check', 'discard')", name="kind"),
 )
 """The journal of a turn. (turn, step, call) is the idempotency key of a tool's effect."""
@@ -362,7 +358,7 @@ products = Table(
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     Index("ix_products_tenant_id_category", "tenant_id", "category"),
     Index("ix_products_storefront", "tenant_id", "category", "id", postgresql_where=text("active")),
     Index("ix_products_tenant_id_name", "tenant_id", "name"),
@@ -390,7 +386,7 @@ variants = Table(
     Column("cost", BigInteger),
     Column("quantity_prices", JSONB, nullable=False, server_default=text("'[]'")),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "product_id"], ["products.tenant_id", "products.id"]),
+    belongs_to("products", "product_id"),
     UniqueConstraint("tenant_id", "sku"),
     Index("ix_variants_product", "tenant_id", "product_id", "position"),
     CheckConstraint("price >= 0", name="price"),
@@ -406,7 +402,7 @@ notice_templates = Table(
     Column("text", Text, nullable=False),
     Column("is_sent", Boolean, nullable=False, server_default=text("true")),
     PrimaryKeyConstraint("tenant_id", "occasion", "language"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
 )
 """A shop's custom texts for order notifications."""
 
@@ -417,7 +413,7 @@ search_synonyms = Table(
     Column("word", Text, nullable=False),
     Column("means", ARRAY(Text), nullable=False),
     PrimaryKeyConstraint("tenant_id", "word"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
 )
 """A tenant's search synonyms, from the customers' words to the catalogue's."""
 
@@ -430,7 +426,7 @@ webhook_secrets = Table(
     timestamp_column("previous_valid_until"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     CheckConstraint(
         "(previous_secret_ciphertext is null) = (previous_valid_until is null)",
         name="previous_has_end",
@@ -462,7 +458,7 @@ webhook_endpoints = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     CheckConstraint(
         "(previous_secret_ciphertext is null) = (previous_valid_until is null)",
         name="previous_has_end",
@@ -497,14 +493,8 @@ webhook_deliveries = Table(
     timestamp_column("created_at", now=True),
     timestamp_column("finished_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "job_id"], ["jobs.tenant_id", "jobs.id"], ondelete="CASCADE"
-    ),
-    ForeignKeyConstraint(
-        ["tenant_id", "endpoint_id"],
-        ["webhook_endpoints.tenant_id", "webhook_endpoints.id"],
-        ondelete="CASCADE",
-    ),
+    belongs_to("jobs", "job_id", ondelete="CASCADE"),
+    belongs_to("webhook_endpoints", "endpoint_id", ondelete="CASCADE"),
     UniqueConstraint("tenant_id", "job_id"),
     UniqueConstraint("tenant_id", "endpoint_id", "event_id"),
     Index("ix_webhook_deliveries_due", "next_at", postgresql_where=text("state = 'pending'")),
@@ -537,11 +527,7 @@ webhook_attempts = Table(
     Column("status", Integer),
     Column("error", Text),
     PrimaryKeyConstraint("tenant_id", "delivery_id", "number"),
-    ForeignKeyConstraint(
-        ["tenant_id", "delivery_id"],
-        ["webhook_deliveries.tenant_id", "webhook_deliveries.id"],
-        ondelete="CASCADE",
-    ),
+    belongs_to("webhook_deliveries", "delivery_id", ondelete="CASCADE"),
 )
 """One row per delivery attempt, written before the call.
 

@@ -9,7 +9,6 @@ from sqlalchemy import (
     BigInteger,
     Boolean,
     Column,
-    ForeignKeyConstraint,
     Integer,
     PrimaryKeyConstraint,
     RowMapping,
@@ -50,7 +49,7 @@ from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row, to_row
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 from shared.persistence.unit_of_work import Transaction
 
 vouchers = Table(
@@ -69,7 +68,7 @@ vouchers = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     UniqueConstraint("tenant_id", "code"),
 )
 """A shop's vouchers. Their uses are the orders whose ``voucher_id`` names them."""
@@ -82,9 +81,7 @@ voucher_misses = Table(
     Column("checksum", BigInteger, nullable=False),
     timestamp_column("tried_at", required=True),
     PrimaryKeyConstraint("tenant_id", "customer_id", "checksum"),
-    ForeignKeyConstraint(
-        ["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"], ondelete="CASCADE"
-    ),
+    belongs_to("customers", "customer_id", ondelete="CASCADE"),
 )
 """Checksums of the unknown codes that a customer tried lately, to limit guessing."""
 

@@ -5,7 +5,6 @@ from dataclasses import asdict
 
 from sqlalchemy import (
     Column,
-    ForeignKeyConstraint,
     Index,
     Integer,
     PrimaryKeyConstraint,
@@ -33,7 +32,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 )
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.mapping import from_row, to_row
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 whatsapp_templates = Table(
     "whatsapp_templates",
@@ -53,7 +52,7 @@ whatsapp_templates = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
+    belongs_to("channels", "channel_id"),
     Index(
         "uq_whatsapp_templates_name",
         "tenant_id",

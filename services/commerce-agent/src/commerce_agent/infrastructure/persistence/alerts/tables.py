@@ -3,7 +3,6 @@
 from sqlalchemy import (
     Boolean,
     Column,
-    ForeignKeyConstraint,
     LargeBinary,
     PrimaryKeyConstraint,
     Table,
@@ -13,7 +12,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, UUID
 
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 from shared.persistence.tables import Xid8
 
 alert_senders = Table(
@@ -27,7 +26,7 @@ alert_senders = Table(
     Column("down_channels", ARRAY(UUID), nullable=False, server_default=text("'{}'")),
     timestamp_column("backup_alert_at"),
     PrimaryKeyConstraint("tenant_id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
 )
 """One row per shop that uses alerts.
 
@@ -52,7 +51,7 @@ alert_preferences = Table(
     Column("phone", Text),
     Column("language", Text),
     PrimaryKeyConstraint("tenant_id", "member_id"),
-    ForeignKeyConstraint(["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"]),
+    belongs_to("memberships", "member_id"),
 )
 """``muted`` lists the kinds that are off, so a kind added by an upgrade starts on."""
 
@@ -71,5 +70,5 @@ push_subscriptions = Table(
     Column("error", Text),
     PrimaryKeyConstraint("tenant_id", "id"),
     UniqueConstraint("tenant_id", "endpoint"),
-    ForeignKeyConstraint(["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"]),
+    belongs_to("memberships", "member_id"),
 )

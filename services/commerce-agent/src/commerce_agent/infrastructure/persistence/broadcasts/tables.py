@@ -4,7 +4,6 @@ from sqlalchemy import (
     Boolean,
     CheckConstraint,
     Column,
-    ForeignKeyConstraint,
     Index,
     Integer,
     PrimaryKeyConstraint,
@@ -14,7 +13,13 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import lookup_index, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    lookup_index,
+    metadata,
+    tenant_id,
+    timestamp_column,
+)
 
 broadcasts = Table(
     "broadcasts",
@@ -45,7 +50,7 @@ broadcasts = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
+    belongs_to("channels", "channel_id"),
     CheckConstraint(
         "(status in ('scheduled', 'running')) = (next_at is not null)", name="active_is_planned"
     ),
@@ -61,10 +66,8 @@ broadcast_recipients = Table(
     timestamp_column("released_at"),
     Column("skip_reason", Text),
     PrimaryKeyConstraint("tenant_id", "broadcast_id", "customer_id"),
-    ForeignKeyConstraint(["tenant_id", "broadcast_id"], ["broadcasts.tenant_id", "broadcasts.id"]),
-    ForeignKeyConstraint(
-        ["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"], ondelete="CASCADE"
-    ),
+    belongs_to("broadcasts", "broadcast_id"),
+    belongs_to("customers", "customer_id", ondelete="CASCADE"),
     Index(
         "ix_broadcast_recipients_waiting",
         "broadcast_id",

@@ -4,7 +4,6 @@ from sqlalchemy import (
     Boolean,
     CheckConstraint,
     Column,
-    ForeignKeyConstraint,
     Index,
     Integer,
     PrimaryKeyConstraint,
@@ -15,7 +14,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import UUID
 
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 IS_OPEN = "state in ('waiting', 'scheduled')"
 
@@ -43,18 +42,10 @@ follow_ups = Table(
     timestamp_column("queued_at"),
     timestamp_column("rated_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "conversation_id"],
-        ["conversations.tenant_id", "conversations.id"],
-        ondelete="CASCADE",
-    ),
-    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
-    ForeignKeyConstraint(
-        ["tenant_id", "product_id"], ["products.tenant_id", "products.id"], ondelete="CASCADE"
-    ),
-    ForeignKeyConstraint(
-        ["tenant_id", "variant_id"], ["variants.tenant_id", "variants.id"], ondelete="CASCADE"
-    ),
+    belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
+    belongs_to("orders", "order_id"),
+    belongs_to("products", "product_id", ondelete="CASCADE"),
+    belongs_to("variants", "variant_id", ondelete="CASCADE"),
     CheckConstraint(
         "state in ('waiting', 'scheduled', 'queued', 'skipped', 'cancelled')", name="state"
     ),

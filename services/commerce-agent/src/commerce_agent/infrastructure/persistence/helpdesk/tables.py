@@ -5,7 +5,6 @@ from sqlalchemy import (
     CheckConstraint,
     Column,
     Float,
-    ForeignKeyConstraint,
     Index,
     Integer,
     PrimaryKeyConstraint,
@@ -16,7 +15,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, UUID
 
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 labels = Table(
     "labels",
@@ -30,7 +29,7 @@ labels = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
     CheckConstraint("color ~ '^#[0-9a-f]{6}$'", name="color"),
 )
@@ -51,10 +50,8 @@ conversation_labels = Table(
     Column("removed_by", Text),
     timestamp_column("removed_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
-    ),
-    ForeignKeyConstraint(["tenant_id", "label_id"], ["labels.tenant_id", "labels.id"]),
+    belongs_to("conversations", "conversation_id"),
+    belongs_to("labels", "label_id"),
     CheckConstraint("applied_by in ('ai', 'person', 'rule')", name="applied_by"),
     CheckConstraint(
         "confidence is null or (applied_by = 'ai' and confidence between 0 and 1)",
@@ -95,7 +92,7 @@ quick_replies = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     UniqueConstraint("tenant_id", "shortcut"),
     CheckConstraint("shortcut ~ '^/[a-z0-9][a-z0-9_-]{0,31}$'", name="shortcut"),
 )
@@ -112,9 +109,7 @@ notes = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
-    ),
+    belongs_to("conversations", "conversation_id"),
     Index("ix_notes_conversation", "tenant_id", "conversation_id", "id"),
 )
 """Internal staff notes, never shown to the customer."""
@@ -129,10 +124,8 @@ participants = Table(
     timestamp_column("created_at", now=True),
     Column("has_unread_mention", Boolean, nullable=False, server_default=text("false")),
     PrimaryKeyConstraint("tenant_id", "conversation_id", "member_id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
-    ),
-    ForeignKeyConstraint(["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"]),
+    belongs_to("conversations", "conversation_id"),
+    belongs_to("memberships", "member_id"),
     Index("ix_participants_member", "tenant_id", "member_id"),
 )
 """Members who follow a conversation without being its assignee. They can always see it."""
@@ -146,9 +139,7 @@ drafts = Table(
     Column("body", Text, nullable=False),
     timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "conversation_id", "member_id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
-    ),
-    ForeignKeyConstraint(["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"]),
+    belongs_to("conversations", "conversation_id"),
+    belongs_to("memberships", "member_id"),
 )
 """A member's unsent reply, visible only to that member."""

@@ -13,15 +13,11 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, BIT, REAL, UUID
 
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 
 def _of_entry() -> ForeignKeyConstraint:
-    return ForeignKeyConstraint(
-        ["tenant_id", "entry_id"],
-        ["knowledge_entries.tenant_id", "knowledge_entries.id"],
-        ondelete="CASCADE",
-    )
+    return belongs_to("knowledge_entries", "entry_id", ondelete="CASCADE")
 
 
 knowledge_entries = Table(
@@ -39,7 +35,7 @@ knowledge_entries = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     CheckConstraint("kind in ('qa', 'text', 'file', 'page')", name="kind"),
     CheckConstraint("status in ('reading', 'ready', 'failed')", name="status"),
 )
@@ -98,11 +94,7 @@ knowledge_questions = Table(
     Column("topic", Text, nullable=False),
     timestamp_column("asked_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "conversation_id"],
-        ["conversations.tenant_id", "conversations.id"],
-        ondelete="CASCADE",
-    ),
+    belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
     Index("ix_knowledge_questions_conversation", "conversation_id"),
 )
 """Unanswered questions. Erasing a customer deletes theirs with the conversation."""
@@ -121,6 +113,6 @@ embeddings = Table(
     PrimaryKeyConstraint(
         "tenant_id", "corpus", "source_id", "position", postgresql_include=["model", "signs"]
     ),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
 )
 """Vectors of passages and products. ``digest`` covers the model and the text that were embedded."""

@@ -6,7 +6,6 @@ from sqlalchemy import (
     CheckConstraint,
     Column,
     Date,
-    ForeignKeyConstraint,
     Index,
     Integer,
     PrimaryKeyConstraint,
@@ -18,7 +17,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from shared.persistence.metadata import metadata, sql_list, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, sql_list, tenant_id, timestamp_column
 
 orders = Table(
     "orders",
@@ -69,10 +68,8 @@ orders = Table(
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),
-    ForeignKeyConstraint(
-        ["tenant_id", "voucher_id"], ["vouchers.tenant_id", "vouchers.id"], name="fk_orders_voucher"
-    ),
+    belongs_to("customers", "customer_id"),
+    belongs_to("vouchers", "voucher_id", name="fk_orders_voucher"),
     UniqueConstraint("tenant_id", "number"),
     CheckConstraint(f"status in ({sql_list(OrderStatus)})", name="status"),
     CheckConstraint("total = subtotal + charged and subtotal >= 0 and total >= 0", name="total"),
@@ -154,8 +151,8 @@ order_lines = Table(
     Column("cost", BigInteger),
     Column("net", BigInteger),
     PrimaryKeyConstraint("tenant_id", "order_id", "position"),
-    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
-    ForeignKeyConstraint(["tenant_id", "variant_id"], ["variants.tenant_id", "variants.id"]),
+    belongs_to("orders", "order_id"),
+    belongs_to("variants", "variant_id"),
     CheckConstraint("unit_price >= 0", name="unit_price"),
     CheckConstraint("quantity between 1 and 100000", name="quantity"),
     Index("ix_order_lines_variant", "tenant_id", "variant_id"),
@@ -173,7 +170,7 @@ order_numbers = Table(
     Column("month", Text, nullable=False),
     Column("last", Integer, nullable=False),
     PrimaryKeyConstraint("tenant_id", "month"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     CheckConstraint("month ~ '^[0-9]{4}$'", name="month"),
 )
 """The last order number per shop and month (``yymm``, in the shop's time zone)."""
@@ -196,10 +193,8 @@ stock_movements = Table(
     Column("cost", BigInteger),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "variant_id"], ["variants.tenant_id", "variants.id"], ondelete="CASCADE"
-    ),
-    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
+    belongs_to("variants", "variant_id", ondelete="CASCADE"),
+    belongs_to("orders", "order_id"),
     CheckConstraint(
         "(kind in ('counted', 'imported', 'received') and reserved = 0 and order_id is null)"
         " or (kind = 'made_to_order' and on_hand = 0 and reserved = 0 and order_id is not null)"

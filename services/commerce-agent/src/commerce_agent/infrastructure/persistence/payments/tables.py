@@ -7,7 +7,6 @@ from sqlalchemy import (
     Column,
     Date,
     DateTime,
-    ForeignKeyConstraint,
     Index,
     Integer,
     LargeBinary,
@@ -19,7 +18,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 payment_accounts = Table(
     "payment_accounts",
@@ -38,7 +37,7 @@ payment_accounts = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
     Index(
         "uq_payment_accounts_default",
@@ -105,10 +104,8 @@ payments = Table(
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
-    ForeignKeyConstraint(
-        ["tenant_id", "account_id"], ["payment_accounts.tenant_id", "payment_accounts.id"]
-    ),
+    belongs_to("orders", "order_id"),
+    belongs_to("payment_accounts", "account_id"),
     UniqueConstraint("tenant_id", "reference", "account_id"),
     CheckConstraint(
         "status in ('starting', 'open', 'paid', 'failed', 'expired', 'cancelled', 'reversed',"
@@ -164,7 +161,7 @@ payment_events = Table(
     Column("is_reference_inferred", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "payment_id"], ["payments.tenant_id", "payments.id"]),
+    belongs_to("payments", "payment_id"),
     Index("ix_payment_events_payment", "tenant_id", "payment_id"),
     Index("ix_payment_events_provider_id", "tenant_id", "provider_id"),
 )
@@ -186,10 +183,8 @@ ledger_entries = Table(
     Column("transaction_at", DateTime(timezone=True), server_default=text("now()")),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"], name="fk_ledger_entries_order"
-    ),
-    ForeignKeyConstraint(["tenant_id", "payment_id"], ["payments.tenant_id", "payments.id"]),
+    belongs_to("orders", "order_id", name="fk_ledger_entries_order"),
+    belongs_to("payments", "payment_id"),
     CheckConstraint(
         "account in ('captured', 'refunded', 'allocated', 'unapplied')", name="account"
     ),
@@ -224,7 +219,7 @@ reconciliations = Table(
     timestamp_column("done_at"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "day"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
 )
 """The comparison of one day's payments (in the shop's time zone) with the providers' records."""
 
@@ -244,7 +239,7 @@ payment_proofs = Table(
     Column("reason", Text, nullable=False, server_default=""),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id", "order_id"),
-    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
+    belongs_to("orders", "order_id"),
     CheckConstraint("status in ('waiting', 'approved', 'rejected', 'closed')", name="status"),
     Index("ix_payment_proofs_order", "tenant_id", "order_id"),
     Index("ix_payment_proofs_digest", "tenant_id", "digest"),
@@ -275,11 +270,7 @@ sandbox_payments = Table(
     timestamp_column("changed_at", now=True),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "account_id"],
-        ["payment_accounts.tenant_id", "payment_accounts.id"],
-        ondelete="CASCADE",
-    ),
+    belongs_to("payment_accounts", "account_id", ondelete="CASCADE"),
     UniqueConstraint("tenant_id", "account_id", "reference"),
     CheckConstraint("state in ('open', 'failed', 'paid', 'cancelled', 'expired')", name="state"),
     CheckConstraint("(state = 'paid') = (paid is not null)", name="paid_has_amount"),

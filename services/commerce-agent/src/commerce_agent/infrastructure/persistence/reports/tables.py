@@ -5,7 +5,6 @@ from sqlalchemy import (
     CheckConstraint,
     Column,
     Date,
-    ForeignKeyConstraint,
     Index,
     PrimaryKeyConstraint,
     SmallInteger,
@@ -15,7 +14,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 sale_entries = Table(
     "sale_entries",
@@ -27,9 +26,7 @@ sale_entries = Table(
     Column("payment_id", UUID),
     timestamp_column("at", required=True),
     PrimaryKeyConstraint("tenant_id", "order_id", "id"),
-    ForeignKeyConstraint(
-        ["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"], name="fk_sale_entries_order"
-    ),
+    belongs_to("orders", "order_id", name="fk_sale_entries_order"),
     CheckConstraint(
         "kind in ('completed', 'reversed', 'refunded', 'voided', 'cancelled')", name="kind"
     ),

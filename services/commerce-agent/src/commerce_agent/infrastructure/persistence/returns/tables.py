@@ -4,7 +4,6 @@ from sqlalchemy import (
     Boolean,
     CheckConstraint,
     Column,
-    ForeignKeyConstraint,
     Index,
     Integer,
     PrimaryKeyConstraint,
@@ -15,7 +14,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 
 from commerce_agent.domain.entities.order_return import ReturnStatus
-from shared.persistence.metadata import metadata, sql_list, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, sql_list, tenant_id, timestamp_column
 
 returns = Table(
     "returns",
@@ -36,9 +35,9 @@ returns = Table(
     timestamp_column("received_at"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
-    ForeignKeyConstraint(["tenant_id", "replacement_id"], ["orders.tenant_id", "orders.id"]),
-    ForeignKeyConstraint(["tenant_id", "ticket_id"], ["tickets.tenant_id", "tickets.id"]),
+    belongs_to("orders", "order_id"),
+    belongs_to("orders", "replacement_id"),
+    belongs_to("tickets", "ticket_id"),
     CheckConstraint(f"status in ({sql_list(ReturnStatus)})", name="status"),
     Index("ix_returns_order", "tenant_id", "order_id"),
 )

@@ -6,7 +6,6 @@ from sqlalchemy import (
     Boolean,
     CheckConstraint,
     Column,
-    ForeignKeyConstraint,
     Index,
     Integer,
     PrimaryKeyConstraint,
@@ -35,7 +34,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 )
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 memberships = Table(
     "memberships",
@@ -56,7 +55,7 @@ memberships = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     UniqueConstraint("tenant_id", "email"),
     CheckConstraint("role in ('owner', 'admin', 'agent')", name="role"),
     CheckConstraint("sees in ('all', 'team', 'own')", name="sees"),

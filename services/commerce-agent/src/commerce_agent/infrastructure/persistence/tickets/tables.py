@@ -6,7 +6,6 @@ from sqlalchemy import (
     Boolean,
     CheckConstraint,
     Column,
-    ForeignKeyConstraint,
     Index,
     Integer,
     Numeric,
@@ -18,7 +17,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, INTERVAL, JSONB, UUID
 
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 
 def _clock(name: str) -> tuple[Any, ...]:
@@ -46,7 +45,7 @@ ticket_boards = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
     Index(
         "uq_ticket_boards_default", "tenant_id", unique=True, postgresql_where=text("is_default")
@@ -85,17 +84,13 @@ tickets = Table(
     timestamp_column("closed_at"),
     timestamp_column("next_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
-    ForeignKeyConstraint(
-        ["tenant_id", "conversation_id"], ["conversations.tenant_id", "conversations.id"]
-    ),
-    ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),
-    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
-    ForeignKeyConstraint(["tenant_id", "payment_id"], ["payments.tenant_id", "payments.id"]),
-    ForeignKeyConstraint(
-        ["tenant_id", "board_id"], ["ticket_boards.tenant_id", "ticket_boards.id"]
-    ),
-    ForeignKeyConstraint(["tenant_id", "assignee"], ["memberships.tenant_id", "memberships.id"]),
+    belongs_to("tenants"),
+    belongs_to("conversations", "conversation_id"),
+    belongs_to("customers", "customer_id"),
+    belongs_to("orders", "order_id"),
+    belongs_to("payments", "payment_id"),
+    belongs_to("ticket_boards", "board_id"),
+    belongs_to("memberships", "assignee"),
     UniqueConstraint("tenant_id", "number"),
     UniqueConstraint("tenant_id", "source_key"),
     UniqueConstraint("tenant_id", "board_id", "rank"),
@@ -123,7 +118,7 @@ ticket_numbers = Table(
     tenant_id(),
     Column("last", Integer, nullable=False),
     PrimaryKeyConstraint("tenant_id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    belongs_to("tenants"),
 )
 """The last ticket number per shop. This row is locked to assign numbers and ranks."""
 
@@ -138,7 +133,7 @@ ticket_events = Table(
     Column("body", JSONB, nullable=False),
     timestamp_column("occurred_at", required=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "ticket_id"], ["tickets.tenant_id", "tickets.id"]),
+    belongs_to("tickets", "ticket_id"),
     Index("ix_ticket_events_ticket", "tenant_id", "ticket_id", "id"),
 )
 """A ticket's event history, retained as long as the ticket exists."""
@@ -154,7 +149,7 @@ ticket_comments = Table(
     Column("public", Boolean, nullable=False),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "ticket_id"], ["tickets.tenant_id", "tickets.id"]),
+    belongs_to("tickets", "ticket_id"),
     Index("ix_ticket_comments_ticket", "tenant_id", "ticket_id", "id"),
 )
 
@@ -172,10 +167,8 @@ ticket_templates = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
-    ForeignKeyConstraint(
-        ["tenant_id", "board_id"], ["ticket_boards.tenant_id", "ticket_boards.id"]
-    ),
+    belongs_to("tenants"),
+    belongs_to("ticket_boards", "board_id"),
     UniqueConstraint("tenant_id", "name"),
     CheckConstraint("priority in ('none', 'low', 'medium', 'high', 'urgent')", name="priority"),
 )
