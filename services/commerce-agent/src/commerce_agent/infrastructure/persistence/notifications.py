@@ -5,20 +5,15 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, delete, select
 from sqlalchemy.dialects.postgresql import insert as upsert
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.notifications import NotificationTemplate
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.tables import notice_templates
-from shared.kernel.ids import TenantId
 
 
-class SqlNotificationTemplateStore:
+class SqlNotificationTemplateStore(TenantStore):
     """SQL implementation of `NotificationTemplateStore`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def find(self, occasion: NotificationKind, language: str) -> NotificationTemplate | None:
         row = (

@@ -6,13 +6,13 @@ from typing import Final
 from uuid import UUID
 
 from sqlalchemy import text
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.tenants.role import Role, Viewer, Visibility
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from shared.channels.capabilities import kinds_with
-from shared.kernel.ids import ChannelId, TenantId
+from shared.kernel.ids import ChannelId
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
@@ -95,12 +95,8 @@ async def sending_channel(tx: Transaction) -> ChannelId | None:
     return None if found is None else ChannelId(found)
 
 
-class SqlAlertPhones:
+class SqlAlertPhones(TenantStore):
     """Implements `AlertPhones`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def includes(self, addresses: Sequence[str]) -> bool:
         values = {"tenant": self._tenant_id, "addresses": list(addresses)}

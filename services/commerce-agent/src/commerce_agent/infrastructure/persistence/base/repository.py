@@ -1,4 +1,4 @@
-"""A generic repository for aggregates that are stored in a single row."""
+"""Base classes for a tenant's stores, and for repositories of single-row aggregates."""
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
@@ -36,14 +36,26 @@ class AggregateMapping(Generic[A]):
     """The error to raise for each violated constraint, by constraint name."""
 
 
-class OneRowRepository(Generic[A]):
+class TenantStore:
+    """Base class for a store of one tenant's rows, inside a transaction."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+
+    async def _write_changes(self, table: Table, aggregate: Versioned, changes: Row) -> None:
+        await write_changes(
+            self._connection, table, tenant_id=self._tenant_id, aggregate=aggregate, changes=changes
+        )
+
+
+class OneRowRepository(TenantStore, Generic[A]):
     """Base repository for one tenant's single-row aggregates, inside a transaction."""
 
     def __init__(
         self, connection: AsyncConnection, tenant_id: TenantId, how: AggregateMapping[A]
     ) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         self._mapping = how
         self._identity_map: IdentityMap[A] = IdentityMap(how.to_row)
 
@@ -75,13 +87,7 @@ class OneRowRepository(Generic[A]):
                 values = {"tenant_id": self._tenant_id, "id": new.id, "version": new.version}
                 await self._connection.execute(insert(self._mapping.table).values(values | row))
             for changed, changes, _ in self._identity_map.changed():
-                await write_changes(
-                    self._connection,
-                    self._mapping.table,
-                    tenant_id=self._tenant_id,
-                    aggregate=changed,
-                    changes=changes,
-                )
+                await self._write_changes(self._mapping.table, changed, changes)
         return self._identity_map.settle()
 
     async def _first(self, *where: Any) -> A | None:

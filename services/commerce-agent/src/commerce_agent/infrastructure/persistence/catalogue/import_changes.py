@@ -7,13 +7,13 @@ from uuid import UUID
 from sqlalchemy import Column, Executable, PrimaryKeyConstraint, Table, Text, Uuid, text
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.engine import Result
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.domain.services.imports.changes import ProductChange
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
-from shared.kernel.ids import TenantId, new_id
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from shared.kernel.ids import new_id
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 import_changes = Table(
@@ -63,12 +63,8 @@ _TAKE = text("""
 """).columns(before=JSONB, after=JSONB)
 
 
-class SqlImportChanges:
+class SqlImportChanges(TenantStore):
     """SQL implementation of `ImportChanges`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def add(self, import_id: UUID, changes: Sequence[ProductChange]) -> None:
         key = {"tenant_id": self._tenant_id, "import_id": import_id}

@@ -30,6 +30,7 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     Row,
     violated_constraint,
 )
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.deletion import delete_unused, lock_ordered
 from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
 from commerce_agent.infrastructure.persistence.catalogue.options import (
@@ -120,15 +121,14 @@ _REARRANGE_VARIANTS = text("""
 """)
 
 
-class SqlProductRepository:
+class SqlProductRepository(TenantStore):
     """SQL repository for one tenant's catalogue, inside a transaction.
 
     ``variants.reserved`` is read here and written by orders alone.
     """
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         self._identity_map: IdentityMap[Product] = IdentityMap(_to_row)
         self._stock_cause = StockCause()
         self._deletions: list[DomainEvent] = []

@@ -15,6 +15,7 @@ from commerce_agent.domain.events.product_events import StockLow
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.audit_actor import current_actor
@@ -74,12 +75,11 @@ _LOW = (
 )
 
 
-class SqlStock:
+class SqlStock(TenantStore):
     """SQL implementation of `Stock`."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         # Netted, so that a changed order, which releases and reserves again, crosses no limit.
         self._added: Counter[VariantId] = Counter()
 

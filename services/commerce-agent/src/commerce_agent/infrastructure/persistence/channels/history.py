@@ -6,11 +6,11 @@ from datetime import datetime
 from typing import Any, Final
 
 from sqlalchemy import func, select, text, update
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.channels import GapRepair
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.tables import channels
@@ -42,12 +42,8 @@ _LID_ONLY_ADDRESSES = text(
 )
 
 
-class SqlChannelHistory:
+class SqlChannelHistory(TenantStore):
     """SQL implementation of `ChannelHistory`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def watermark(self, channel_id: ChannelId) -> datetime | None:
         found: datetime | None = await self._connection.scalar(

@@ -18,20 +18,19 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
     violated_constraint,
-    write_changes,
 )
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import channels
 
 
-class SqlChannelRepository:
+class SqlChannelRepository(TenantStore):
     """SQL repository for one tenant's channels, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         self._identity_map: IdentityMap[Channel] = IdentityMap(_to_row)
 
     async def get(self, channel_id: ChannelId) -> Channel:
@@ -76,13 +75,7 @@ class SqlChannelRepository:
                     )
                 )
             for channel, changes, _ in self._identity_map.changed():
-                await write_changes(
-                    self._connection,
-                    channels,
-                    tenant_id=self._tenant_id,
-                    aggregate=channel,
-                    changes=changes,
-                )
+                await self._write_changes(channels, channel, changes)
         except IntegrityError as error:
             if violated_constraint(error) == "uq_channels_tenant_id_name":
                 raise ChannelNameTaken from error

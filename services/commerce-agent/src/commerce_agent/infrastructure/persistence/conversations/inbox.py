@@ -19,6 +19,7 @@ from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
+    TenantStore,
 )
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import (
@@ -97,12 +98,8 @@ class SqlInboxQueries:
             return list((await tx.connection.execute(statement, values)).one())
 
 
-class SqlParticipants:
+class SqlParticipants(TenantStore):
     """SQL implementation of `Participants`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def join(
         self, conversation_id: ConversationId, members: Collection[UserId], *, actor: str

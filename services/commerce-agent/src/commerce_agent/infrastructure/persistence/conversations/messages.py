@@ -6,7 +6,6 @@ from typing import Any, Final
 
 from sqlalchemy import Row, and_, case, exists, func, literal, or_, select, text, update
 from sqlalchemy.dialects.postgresql import JSONB, insert
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import (
@@ -23,12 +22,13 @@ from commerce_agent.application.ports.conversations.message_store import (
 from commerce_agent.domain.services.inbound.auto_replies import AutoReply, ChatLine, TextUse
 from commerce_agent.domain.services.text.message_text import TRANSCRIPT
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.tables import (
     conversations,
     message_anomalies,
     messages,
 )
-from shared.kernel.ids import ChannelId, ConversationId, InboxId, TenantId, new_id
+from shared.kernel.ids import ChannelId, ConversationId, InboxId, new_id
 from shared.persistence.current_number import FROM_CURRENT_NUMBER
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.tables import sends
@@ -114,12 +114,8 @@ _LAST_WRITTEN = text(
 )
 
 
-class SqlMessageStore:
+class SqlMessageStore(TenantStore):
     """SQL implementation of `MessageStore`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def find(
         self, channel_id: ChannelId, native_id: str, *, direction: str | None = None

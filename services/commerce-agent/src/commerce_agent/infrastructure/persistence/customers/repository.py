@@ -17,8 +17,8 @@ from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
-    write_changes,
 )
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.customers.erasure import erase_customer_data
 from commerce_agent.infrastructure.persistence.tables import customer_aliases, customers
 from shared.kernel.events import DomainEvent
@@ -98,12 +98,11 @@ _COUNT_ORDERS = text(
 )
 
 
-class SqlCustomerRepository:
+class SqlCustomerRepository(TenantStore):
     """SQL repository for one tenant's customers, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         self._identity_map: IdentityMap[Customer] = IdentityMap(_to_row)
 
     async def get(self, customer_id: CustomerId) -> Customer:
@@ -195,13 +194,7 @@ class SqlCustomerRepository:
             await _INSERT.fetch(self._connection, key | _to_row(customer))
             await self._save_addresses(customer, known=())
         for customer, changes, before in self._identity_map.changed():
-            await write_changes(
-                self._connection,
-                customers,
-                tenant_id=self._tenant_id,
-                aggregate=customer,
-                changes=_columns(changes),
-            )
+            await self._write_changes(customers, customer, _columns(changes))
             if "addresses" in changes:
                 await self._save_addresses(customer, known=before["addresses"])
         return self._identity_map.settle()

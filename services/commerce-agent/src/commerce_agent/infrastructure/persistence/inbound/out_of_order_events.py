@@ -4,11 +4,11 @@ from datetime import timedelta
 
 from sqlalchemy import and_, func
 from sqlalchemy.dialects.postgresql import insert
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.inbound import OutOfOrderEvent
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.tables import early_events
-from shared.kernel.ids import ChannelId, TenantId
+from shared.kernel.ids import ChannelId
 from shared.persistence.locks import lock_names
 
 
@@ -17,12 +17,8 @@ def message_lock_name(channel_id: ChannelId, native_id: str) -> str:
     return f"early {channel_id} {native_id}"
 
 
-class SqlOutOfOrderEventStore:
+class SqlOutOfOrderEventStore(TenantStore):
     """SQL implementation of `OutOfOrderEventStore`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def lock(self, channel_id: ChannelId, native_id: str) -> None:
         await lock_names(self._connection, message_lock_name(channel_id, native_id))

@@ -21,6 +21,7 @@ from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
+    TenantStore,
 )
 from commerce_agent.infrastructure.persistence.knowledge.tables import (
     knowledge_entries,
@@ -166,12 +167,8 @@ _TAKE: Final = sql(
 )
 
 
-class SqlUnansweredQuestions:
+class SqlUnansweredQuestions(TenantStore):
     """SQL implementation of `UnansweredQuestions`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def add(self, conversation_id: ConversationId, text: str, *, topic: str) -> bool:
         values = {"id": new_id(), "conversation": conversation_id, "question": text, "topic": topic}

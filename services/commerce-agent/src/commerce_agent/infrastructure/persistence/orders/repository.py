@@ -45,8 +45,8 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
-    write_changes,
 )
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.options import (
     option_rows,
     to_chosen_options,
@@ -108,12 +108,11 @@ _HOLDS_FOR_LATE_PROOF = and_(
 )
 
 
-class SqlOrderRepository:
+class SqlOrderRepository(TenantStore):
     """SQL repository for one tenant's orders, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         self._identity_map: IdentityMap[Order] = IdentityMap(_to_row)
 
     async def get(self, order_id: OrderId) -> Order:
@@ -242,13 +241,7 @@ class SqlOrderRepository:
                 stays_sold = order.status.is_paid and OrderStatus(before["status"]).is_paid
                 costs = await close_bill(self._connection, order, stays_sold=stays_sold)
             own = {name: value for name, value in changes.items() if name != "lines"}
-            await write_changes(
-                self._connection,
-                orders,
-                tenant_id=self._tenant_id,
-                aggregate=order,
-                changes=own | {"updated_at": func.platform_now()},
-            )
+            await self._write_changes(orders, order, own | {"updated_at": func.platform_now()})
             if "lines" in changes:
                 await self._write_lines(order, changes["lines"], before=before["lines"])
             if costs or ("confirmed_at" in changes and before["confirmed_at"] is None):

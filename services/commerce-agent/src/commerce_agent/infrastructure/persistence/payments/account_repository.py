@@ -20,20 +20,19 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
     violated_constraint,
-    write_changes,
 )
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.payments.tables import payment_accounts
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
 
 
-class SqlPaymentAccountRepository:
+class SqlPaymentAccountRepository(TenantStore):
     """SQL repository for one tenant's payment accounts, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         self._identity_map: IdentityMap[PaymentAccount] = IdentityMap(_to_row)
 
     async def get(self, account_id: PaymentAccountId) -> PaymentAccount:
@@ -79,13 +78,7 @@ class SqlPaymentAccountRepository:
             for account, changes, _ in sorted(
                 self._identity_map.changed(), key=lambda c: c[0].is_default
             ):
-                await write_changes(
-                    self._connection,
-                    payment_accounts,
-                    tenant_id=self._tenant_id,
-                    aggregate=account,
-                    changes=changes,
-                )
+                await self._write_changes(payment_accounts, account, changes)
             for account in self._identity_map.new():
                 await self._connection.execute(
                     insert(payment_accounts).values(

@@ -18,6 +18,7 @@ from commerce_agent.domain.value_objects.order_status import (
     OrderStatus,
 )
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH, of_test_order
 from commerce_agent.infrastructure.persistence.orders.repository import IS_PREPAID, ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
@@ -41,12 +42,8 @@ _MAX_ORDERS = 20
 _RECENT_PURCHASE = timedelta(days=30)
 
 
-class SqlPaymentProofStore:
+class SqlPaymentProofStore(TenantStore):
     """SQL implementation of `PaymentProofStore`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def add(self, proof: PaymentProof) -> None:
         row = asdict(proof) | {"tenant_id": self._tenant_id}

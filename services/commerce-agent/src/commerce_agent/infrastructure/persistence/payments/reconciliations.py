@@ -9,7 +9,6 @@ from uuid import UUID
 from sqlalchemy import Date, bindparam, text
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.payments.stores import (
     Difference,
@@ -17,7 +16,7 @@ from commerce_agent.application.ports.payments.stores import (
     Reconciliation,
 )
 from commerce_agent.domain.value_objects.ids import PaymentId
-from shared.kernel.ids import TenantId
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 
 _NEXT = text(
     """
@@ -53,12 +52,8 @@ _CLOSE = text(
 ).bindparams(bindparam("tenant", type_=PG_UUID), bindparam("day", type_=Date))
 
 
-class SqlReconciliations:
+class SqlReconciliations(TenantStore):
     """SQL implementation of `ReconciliationStore`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def next(self, day: date) -> PaymentId | None:
         found = await self._connection.scalar(_NEXT, self._of(day))

@@ -24,8 +24,8 @@ from commerce_agent.domain.value_objects.payments import (
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
-    write_changes,
 )
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.payments.tables import (
     ledger_entries,
     payment_events,
@@ -41,12 +41,11 @@ _LOCK_TRANSACTION = text(
 )
 
 
-class SqlPaymentRepository:
+class SqlPaymentRepository(TenantStore):
     """SQL repository for one tenant's payments, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         self._identity_map: IdentityMap[Payment] = IdentityMap(_to_row)
 
     async def get(self, payment_id: PaymentId) -> Payment:
@@ -96,12 +95,8 @@ class SqlPaymentRepository:
             await self._connection.execute(insert(payments).values(values | _to_row(payment)))
             await self._post(payment, payment.pull_postings())
         for payment, changes, _ in self._identity_map.changed():
-            await write_changes(
-                self._connection,
-                payments,
-                tenant_id=self._tenant_id,
-                aggregate=payment,
-                changes=changes | {"updated_at": func.platform_now()},
+            await self._write_changes(
+                payments, payment, changes | {"updated_at": func.platform_now()}
             )
             await self._post(payment, payment.pull_postings())
         return self._identity_map.settle()
@@ -152,12 +147,8 @@ def concerns_order(tenant_id: TenantId, order_id: OrderId) -> ColumnElement[bool
     )
 
 
-class SqlPaymentAuditLog:
+class SqlPaymentAuditLog(TenantStore):
     """SQL implementation of `PaymentAuditLog`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def add(
         self,

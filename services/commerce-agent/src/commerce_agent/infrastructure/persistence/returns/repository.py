@@ -24,8 +24,8 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnI
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
-    write_changes,
 )
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.tables import returns
 from shared.kernel.events import DomainEvent
@@ -34,12 +34,11 @@ from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import domain_events
 
 
-class SqlReturnRepository:
+class SqlReturnRepository(TenantStore):
     """SQL repository for one tenant's returns, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         self._identity_map: IdentityMap[Return] = IdentityMap(_to_row)
 
     async def order_of(self, return_id: ReturnId) -> OrderId:
@@ -76,13 +75,7 @@ class SqlReturnRepository:
             row = _to_row(each) | {"tenant_id": self._tenant_id, "id": each.id}
             await self._connection.execute(insert(returns).values(row))
         for each, changes, _ in self._identity_map.changed():
-            await write_changes(
-                self._connection,
-                returns,
-                tenant_id=self._tenant_id,
-                aggregate=each,
-                changes=changes,
-            )
+            await self._write_changes(returns, each, changes)
         return self._identity_map.settle()
 
     async def _read(self, where: ColumnElement[bool]) -> list[Return]:

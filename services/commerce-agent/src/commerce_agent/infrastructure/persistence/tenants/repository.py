@@ -28,8 +28,8 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
     violated_constraint,
-    write_changes,
 )
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.delivery import delivery_rules_row, to_delivery_rules
 from commerce_agent.infrastructure.persistence.follow_ups.repository import (
     follow_up_rules_row,
@@ -50,12 +50,11 @@ from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 
 
-class SqlTenantRepository:
+class SqlTenantRepository(TenantStore):
     """The tenant that the transaction is bound to."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         self._identity_map: IdentityMap[Tenant] = IdentityMap(_to_row)
 
     async def get(self, tenant_id: TenantId) -> Tenant:
@@ -76,13 +75,7 @@ class SqlTenantRepository:
 
     async def flush(self) -> list[DomainEvent]:
         for tenant, changes, _ in self._identity_map.changed():
-            await write_changes(
-                self._connection,
-                tenants,
-                tenant_id=self._tenant_id,
-                aggregate=tenant,
-                changes=changes,
-            )
+            await self._write_changes(tenants, tenant, changes)
         return self._identity_map.settle()
 
 

@@ -6,7 +6,6 @@ from typing import Any, Final
 from sqlalchemy import BigInteger, Text, select, update
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.turns.shop_agent import (
     AnyHandle,
@@ -17,6 +16,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from commerce_agent.application.ports.turns.store import JournalEntry, OpenTurn, TurnOutcome
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.tables import turn_steps, turns
 from commerce_agent.infrastructure.persistence.turns.journal_codec import (
     from_json,
@@ -25,7 +25,7 @@ from commerce_agent.infrastructure.persistence.turns.journal_codec import (
     to_json,
 )
 from llm_worker.infrastructure.persistence.llm_usage import add_usage_sql
-from shared.kernel.ids import ConversationId, TenantId, new_id
+from shared.kernel.ids import ConversationId, new_id
 from shared.persistence.driver.prepared import Prepared, Record
 
 MAX_HANDLES: Final = 1000
@@ -120,12 +120,8 @@ _END_OPEN = Prepared(
 )
 
 
-class SqlTurnStore:
+class SqlTurnStore(TenantStore):
     """SQL implementation of `TurnStore`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def begin(
         self,

@@ -6,7 +6,6 @@ from typing import Any, Final
 from uuid import UUID
 
 from sqlalchemy import text
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.conversations.message_store import PendingMessage
 from commerce_agent.application.ports.turns.shop_agent import (
@@ -30,13 +29,13 @@ from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId, TurnId
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.delivery import to_delivery
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant
 from commerce_agent.infrastructure.persistence.turns.background import BACKGROUND_SQL, to_background
 from commerce_agent.infrastructure.persistence.turns.journal_codec import handle_from_json
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL
-from shared.kernel.ids import TenantId
 from shared.persistence.driver.prepared import Prepared, Record
 from shared.persistence.tables import ACTIVITY
 
@@ -192,12 +191,8 @@ _SEES_IMAGES = text(
 )
 
 
-class SqlTurnSnapshotReader:
+class SqlTurnSnapshotReader(TenantStore):
     """SQL implementation of `TurnSnapshotReader`."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
 
     async def read(
         self, conversation: Conversation, *, known_stamp: str | None, history: int
