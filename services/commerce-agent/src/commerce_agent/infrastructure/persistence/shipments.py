@@ -99,9 +99,7 @@ class SqlShipmentRepository(OneRowRepository[Shipment]):
         super().__init__(connection, tenant_id, _SHIPMENTS)
 
     async def order_id_of(self, shipment_id: ShipmentId) -> OrderId:
-        query = select(shipments.c.order_id).where(
-            shipments.c.tenant_id == self._tenant_id, shipments.c.id == shipment_id
-        )
+        query = select(shipments.c.order_id).filter_by(tenant_id=self._tenant_id, id=shipment_id)
         if (order_id := await self._connection.scalar(query)) is None:
             raise ShipmentNotFound
         return OrderId(order_id)

@@ -43,9 +43,7 @@ class SqlChannelRepository(TenantStore):
         known = self._identity_map.find(channel_id)
         if known is not None:
             return known
-        query = select(channels).where(
-            channels.c.tenant_id == self._tenant_id, channels.c.id == channel_id
-        )
+        query = select(channels).filter_by(tenant_id=self._tenant_id, id=channel_id)
         row = (await self._connection.execute(query)).mappings().one_or_none()
         return None if row is None else self.track(row)
 

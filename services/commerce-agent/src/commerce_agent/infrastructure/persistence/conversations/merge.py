@@ -200,17 +200,11 @@ async def _remove(
     connection: AsyncConnection, tenant_id: TenantId, kept: Conversation, gone: Conversation
 ) -> None:
     await connection.execute(
-        delete(queue_messages).where(
-            queue_messages.c.tenant_id == tenant_id,
-            queue_messages.c.kind == "conversation.turn",
-            queue_messages.c.key == str(gone.id),
+        delete(queue_messages).filter_by(
+            tenant_id=tenant_id, kind="conversation.turn", key=str(gone.id)
         )
     )
-    await connection.execute(
-        delete(conversations).where(
-            conversations.c.tenant_id == tenant_id, conversations.c.id == gone.id
-        )
-    )
+    await connection.execute(delete(conversations).filter_by(tenant_id=tenant_id, id=gone.id))
     await connection.execute(
         update(conversations)
         .where(conversations.c.tenant_id == tenant_id, conversations.c.id == kept.id)

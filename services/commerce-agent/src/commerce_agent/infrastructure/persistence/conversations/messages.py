@@ -404,9 +404,7 @@ class SqlMessageStore(TenantStore):
 
     async def _update(self, message_id: MessageId, **values: Any) -> None:
         await self._connection.execute(
-            update(messages)
-            .where(messages.c.tenant_id == self._tenant_id, messages.c.id == message_id)
-            .values(**values)
+            update(messages).filter_by(tenant_id=self._tenant_id, id=message_id).values(**values)
         )
 
     def _of(self, conversation_id: ConversationId) -> tuple[Any, Any]:

@@ -171,16 +171,12 @@ class SqlSendStore:
         """Return the text as the customer will read it, which is also the text of its echo."""
         if part.choices is None or not part.choices.numbered:
             return part.body
-        query = select(channels.c.kind).where(
-            channels.c.tenant_id == self._tenant_id, channels.c.id == channel_id
-        )
+        query = select(channels.c.kind).filter_by(tenant_id=self._tenant_id, id=channel_id)
         kind = (await self._connection.execute(query)).scalar_one()
         return part.body if capabilities_of(kind).buttons else part.choices.as_text(part.body)
 
     async def has(self, reply_id: ReplyId) -> bool:
-        query = select(sends.c.id).where(
-            sends.c.tenant_id == self._tenant_id, sends.c.reply_id == reply_id
-        )
+        query = select(sends.c.id).filter_by(tenant_id=self._tenant_id, reply_id=reply_id)
         return (await self._connection.execute(query.limit(1))).first() is not None
 
     async def unannounced_orders(self, conversation: Conversation) -> list[UnannouncedOrder]:
@@ -294,10 +290,8 @@ class SqlSendStore:
 
     async def find_text(self, conversation_id: ConversationId, native_id: str) -> str | None:
         found: str | None = await self._connection.scalar(
-            select(sends.c.body).where(
-                sends.c.tenant_id == self._tenant_id,
-                sends.c.conversation_id == conversation_id,
-                sends.c.native_id == native_id,
+            select(sends.c.body).filter_by(
+                tenant_id=self._tenant_id, conversation_id=conversation_id, native_id=native_id
             )
         )
         return found
@@ -305,11 +299,7 @@ class SqlSendStore:
     async def find_last_choices(self, conversation_id: ConversationId) -> Choices | None:
         stored = await self._connection.scalar(
             select(sends.c.choices)
-            .where(
-                sends.c.tenant_id == self._tenant_id,
-                sends.c.conversation_id == conversation_id,
-                sends.c.state == "sent",
-            )
+            .filter_by(tenant_id=self._tenant_id, conversation_id=conversation_id, state="sent")
             .order_by(sends.c.seq.desc())
             .limit(1)
         )

@@ -222,15 +222,10 @@ class SqlConversationRepository:
         return self.track(created[0]) if created else None
 
     async def find_by_order(self, order_id: OrderId) -> Conversation | None:
-        buyer = select(orders.c.customer_id).where(
-            orders.c.tenant_id == self._tenant_id, orders.c.id == order_id
-        )
+        buyer = select(orders.c.customer_id).filter_by(tenant_id=self._tenant_id, id=order_id)
         latest = (
             select(conversations)
-            .where(
-                conversations.c.tenant_id == self._tenant_id,
-                conversations.c.customer_id == buyer.scalar_subquery(),
-            )
+            .filter_by(tenant_id=self._tenant_id, customer_id=buyer.scalar_subquery())
             .order_by(conversations.c.last_message_at.desc().nulls_last(), conversations.c.id)
             .limit(1)
             .with_for_update(key_share=True)

@@ -154,10 +154,7 @@ class SqlCustomerRepository(TenantStore):
     async def move_addresses(self, *, source: Customer, target: Customer) -> None:
         await self._connection.execute(
             update(customer_aliases)
-            .where(
-                customer_aliases.c.tenant_id == self._tenant_id,
-                customer_aliases.c.customer_id == source.id,
-            )
+            .filter_by(tenant_id=self._tenant_id, customer_id=source.id)
             .values(customer_id=target.id)
         )
         moved, source.addresses = source.addresses, ()

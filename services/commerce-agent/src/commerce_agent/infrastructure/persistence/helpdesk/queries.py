@@ -93,9 +93,7 @@ class SqlHelpdeskQueries:
 
     async def quick_reply(self, tenant_id: TenantId, reply_id: QuickReplyId) -> QuickReply:
         """Raises `QuickReplyNotFound`."""
-        query = select(quick_replies).where(
-            quick_replies.c.tenant_id == tenant_id, quick_replies.c.id == reply_id
-        )
+        query = select(quick_replies).filter_by(tenant_id=tenant_id, id=reply_id)
         async with Transaction(self._database, tenant_id) as tx:
             row = (await tx.connection.execute(query)).mappings().one_or_none()
         if row is None:

@@ -61,9 +61,7 @@ class SqlInbox:
     async def find(self, inbox_id: InboxId) -> ReceivedEvent | None:
         row = (
             await self._tx.connection.execute(
-                select(inbox_events).where(
-                    inbox_events.c.tenant_id == self._tx.tenant_id, inbox_events.c.id == inbox_id
-                )
+                select(inbox_events).filter_by(tenant_id=self._tx.tenant_id, id=inbox_id)
             )
         ).one_or_none()
         return None if row is None else to_received_event(row._asdict())

@@ -173,10 +173,7 @@ _IS_PLACED = orders.c.confirmed_at.is_not(None)
 _MINOR_EVENTS = ("order.started", "order.line_set", "order.repriced", "order.hold_extended")
 _LATEST_CONVERSATION = (
     select(conversations.c.id)
-    .where(
-        conversations.c.tenant_id == customers.c.tenant_id,
-        conversations.c.customer_id == customers.c.id,
-    )
+    .filter_by(tenant_id=customers.c.tenant_id, customer_id=customers.c.id)
     .order_by(conversations.c.last_message_at.desc().nulls_last(), conversations.c.id)
     .limit(1)
     .scalar_subquery()

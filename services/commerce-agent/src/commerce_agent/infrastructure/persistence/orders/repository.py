@@ -259,10 +259,7 @@ class SqlOrderRepository(TenantStore):
         """Replace all lines. An order has few."""
         if before:
             await self._connection.execute(
-                delete(order_lines).where(
-                    order_lines.c.tenant_id == self._tenant_id,
-                    order_lines.c.order_id == order.id,
-                )
+                delete(order_lines).filter_by(tenant_id=self._tenant_id, order_id=order.id)
             )
         if lines:
             await self._connection.execute(

@@ -45,9 +45,7 @@ class SqlPaymentAccountRepository(TenantStore):
         known = self._identity_map.find(account_id)
         if known is not None:
             return known
-        query = select(payment_accounts).where(
-            payment_accounts.c.tenant_id == self._tenant_id, payment_accounts.c.id == account_id
-        )
+        query = select(payment_accounts).filter_by(tenant_id=self._tenant_id, id=account_id)
         row = (await self._connection.execute(query)).mappings().one_or_none()
         return None if row is None else self._identity_map.load(_to_account(row))
 
@@ -64,9 +62,7 @@ class SqlPaymentAccountRepository(TenantStore):
         self._identity_map.add(account)
 
     async def remove(self, account: PaymentAccount) -> None:
-        statement = delete(payment_accounts).where(
-            payment_accounts.c.tenant_id == self._tenant_id, payment_accounts.c.id == account.id
-        )
+        statement = delete(payment_accounts).filter_by(tenant_id=self._tenant_id, id=account.id)
         try:
             await self._connection.execute(statement)
         except IntegrityError as error:

@@ -119,9 +119,7 @@ class SqlTicketQueries:
 
     async def board(self, tenant_id: TenantId, board_id: BoardId) -> TicketBoard:
         """Raises `BoardNotFound`."""
-        query = select(ticket_boards).where(
-            ticket_boards.c.tenant_id == tenant_id, ticket_boards.c.id == board_id
-        )
+        query = select(ticket_boards).filter_by(tenant_id=tenant_id, id=board_id)
         found = await self._select(tenant_id, query)
         if not found:
             raise BoardNotFound
@@ -138,9 +136,7 @@ class SqlTicketQueries:
 
     async def template(self, tenant_id: TenantId, template_id: TicketTemplateId) -> TicketTemplate:
         """Raises `TicketTemplateNotFound`."""
-        query = select(ticket_templates).where(
-            ticket_templates.c.tenant_id == tenant_id, ticket_templates.c.id == template_id
-        )
+        query = select(ticket_templates).filter_by(tenant_id=tenant_id, id=template_id)
         found = await self._select(tenant_id, query)
         if not found:
             raise TicketTemplateNotFound

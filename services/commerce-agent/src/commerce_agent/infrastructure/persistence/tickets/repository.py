@@ -122,9 +122,7 @@ class SqlTicketRepository:
     async def of_customer(
         self, customer_id: CustomerId, *, number: int | None = None
     ) -> list[Ticket]:
-        query = select(tickets).where(
-            tickets.c.tenant_id == self._tenant_id, tickets.c.customer_id == customer_id
-        )
+        query = select(tickets).filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
         if number is not None:
             query = query.where(tickets.c.number == number)
         query = query.order_by(tickets.c.id.desc()).limit(_MAX_TICKETS_IN_CHAT)

@@ -173,11 +173,8 @@ class SqlTurnStore(TenantStore):
 
     async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolResultStep | None:
         found = await self._connection.execute(
-            select(turn_steps.c.kind, turn_steps.c.body).where(
-                turn_steps.c.tenant_id == self._tenant_id,
-                turn_steps.c.turn_id == turn_id,
-                turn_steps.c.step == step,
-                turn_steps.c.call == call,
+            select(turn_steps.c.kind, turn_steps.c.body).filter_by(
+                tenant_id=self._tenant_id, turn_id=turn_id, step=step, call=call
             )
         )
         row = found.one_or_none()
