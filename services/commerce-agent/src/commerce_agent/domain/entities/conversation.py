@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Final
+from typing import Final, TypedDict
 
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.events.conversation_events import (
@@ -125,14 +125,7 @@ class Conversation(Aggregate):
         if reason in self.attention:
             return
         self.attention |= {reason}
-        self._record(
-            AttentionNeeded(
-                tenant_id=self.tenant_id,
-                conversation_id=self.id,
-                occurred_at=at,
-                reason=reason.value,
-            )
-        )
+        self._record(AttentionNeeded(**self._event_fields(at), reason=reason.value))
 
     def drop_attention(self, reason: Attention) -> None:
         """Remove a reason that no longer holds."""
@@ -187,11 +180,7 @@ class Conversation(Aggregate):
         self._set_owner(Owner.PERSON, f"taken over by {actor}", at)
         self._record(
             ConversationTakenOver(
-                tenant_id=self.tenant_id,
-                conversation_id=self.id,
-                occurred_at=at,
-                actor=actor,
-                owner_epoch=self.owner_epoch,
+                **self._event_fields(at), actor=actor, owner_epoch=self.owner_epoch
             )
         )
 
@@ -213,11 +202,7 @@ class Conversation(Aggregate):
         self._set_owner(Owner.PAUSED, SHOP_PAUSE if whole_shop else _TYPED_ON_PHONE, at)
         self._record(
             ConversationPaused(
-                tenant_id=self.tenant_id,
-                conversation_id=self.id,
-                occurred_at=at,
-                owner_epoch=self.owner_epoch,
-                whole_shop=whole_shop,
+                **self._event_fields(at), owner_epoch=self.owner_epoch, whole_shop=whole_shop
             )
         )
 
@@ -240,12 +225,7 @@ class Conversation(Aggregate):
             self.first_unanswered_at = at
         self._record(
             ConversationReturned(
-                tenant_id=self.tenant_id,
-                conversation_id=self.id,
-                occurred_at=at,
-                actor=actor,
-                owner_epoch=self.owner_epoch,
-                note=note,
+                **self._event_fields(at), actor=actor, owner_epoch=self.owner_epoch, note=note
             )
         )
 
@@ -259,11 +239,7 @@ class Conversation(Aggregate):
         self.first_unanswered_at = None
         self._record(
             ConversationHandedOver(
-                tenant_id=self.tenant_id,
-                conversation_id=self.id,
-                occurred_at=at,
-                reason=handover.reason,
-                owner_epoch=self.owner_epoch,
+                **self._event_fields(at), reason=handover.reason, owner_epoch=self.owner_epoch
             )
         )
 
@@ -282,9 +258,7 @@ class Conversation(Aggregate):
         before, self.status, self.snoozed_until = self.status, status, wake_at
         self._record(
             ConversationMoved(
-                tenant_id=self.tenant_id,
-                conversation_id=self.id,
-                occurred_at=at,
+                **self._event_fields(at),
                 actor=actor,
                 before=before.value,
                 after=status.value,
@@ -300,12 +274,7 @@ class Conversation(Aggregate):
         self.assignee, self.team = wanted
         self._record(
             ConversationAssigned(
-                tenant_id=self.tenant_id,
-                conversation_id=self.id,
-                occurred_at=at,
-                actor=actor,
-                assignee=assignee,
-                team=self.team,
+                **self._event_fields(at), actor=actor, assignee=assignee, team=self.team
             )
         )
 
@@ -323,11 +292,7 @@ class Conversation(Aggregate):
         if is_new_incident:
             self.incident_since = at
         if is_new_incident or self.trouble != cause:
-            self._record(
-                AnswerDelayed(
-                    tenant_id=self.tenant_id, conversation_id=self.id, occurred_at=at, cause=cause
-                )
-            )
+            self._record(AnswerDelayed(**self._event_fields(at), cause=cause))
         self.trouble = cause
         return is_new_incident
 
@@ -356,9 +321,7 @@ class Conversation(Aggregate):
         self.trouble = None
         self._record(
             ConversationReplied(
-                tenant_id=self.tenant_id,
-                conversation_id=self.id,
-                occurred_at=at,
+                **self._event_fields(at),
                 turn_id=turn_id,
                 reply_id=reply_id,
                 bubbles=bubbles,
@@ -372,3 +335,14 @@ class Conversation(Aggregate):
         self.owner_since = at
         self.owner_epoch += 1
         self.owner_reason = reason
+
+    def _event_fields(self, at: datetime) -> "_EventFields":
+        return {"tenant_id": self.tenant_id, "occurred_at": at, "conversation_id": self.id}
+
+
+class _EventFields(TypedDict):
+    """Fields common to all conversation events."""
+
+    tenant_id: TenantId
+    occurred_at: datetime
+    conversation_id: ConversationId

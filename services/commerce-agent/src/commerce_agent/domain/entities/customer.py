@@ -3,6 +3,7 @@
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
+from typing import TypedDict
 
 from commerce_agent.domain.events.customer_events import (
     CustomerCreated,
@@ -193,14 +194,7 @@ class Customer(Aggregate):
         for field, value in changes.items():
             setattr(self, field, value)
         if changes:
-            self._record(
-                CustomerUpdated(
-                    tenant_id=self.tenant_id,
-                    occurred_at=at,
-                    customer_id=self.id,
-                    fields=tuple(changes),
-                )
-            )
+            self._record(CustomerUpdated(**self._event_fields(at), fields=tuple(changes)))
         return tuple(changes)
 
     def set_push_name(self, push_name: str, *, at: datetime) -> None:
@@ -224,11 +218,7 @@ class Customer(Aggregate):
         """Take the number that WhatsApp reports for the customer, or ``None`` if it is hidden."""
         if phone != self.phone:
             self.phone = phone
-            self._record(
-                CustomerUpdated(
-                    tenant_id=self.tenant_id, occurred_at=at, customer_id=self.id, fields=("phone",)
-                )
-            )
+            self._record(CustomerUpdated(**self._event_fields(at), fields=("phone",)))
 
     def opt_out(self, *, at: datetime) -> None:
         """Opt out of unsolicited messages, which also ends marketing consent. Idempotent."""
@@ -236,9 +226,7 @@ class Customer(Aggregate):
             self.withdraw_marketing_consent(at=at)
         if not self.opted_out:
             self.opted_out = True
-            self._record(
-                CustomerOptedOut(tenant_id=self.tenant_id, occurred_at=at, customer_id=self.id)
-            )
+            self._record(CustomerOptedOut(**self._event_fields(at)))
 
     def stop_messages(self, scope: StopScope, *, at: datetime) -> None:
         """Apply the customer's own request to stop. It counts against a broadcast sent earlier."""
@@ -250,9 +238,7 @@ class Customer(Aggregate):
         """Opt back in to unsolicited messages. Idempotent."""
         if self.opted_out:
             self.opted_out = False
-            self._record(
-                CustomerOptedIn(tenant_id=self.tenant_id, occurred_at=at, customer_id=self.id)
-            )
+            self._record(CustomerOptedIn(**self._event_fields(at)))
 
     def give_marketing_consent(self, source: ConsentSource, *, at: datetime) -> None:
         """Record consent to marketing. Existing consent keeps its source and time.
@@ -282,14 +268,7 @@ class Customer(Aggregate):
 
     def _set_marketing_consent(self, consent: MarketingConsent | None, at: datetime) -> None:
         self.marketing_consent = consent
-        self._record(
-            CustomerUpdated(
-                tenant_id=self.tenant_id,
-                occurred_at=at,
-                customer_id=self.id,
-                fields=("marketing_consent",),
-            )
-        )
+        self._record(CustomerUpdated(**self._event_fields(at), fields=("marketing_consent",)))
 
     def block(self, *, at: datetime) -> None:
         """Stop answering this customer. Idempotent."""
@@ -302,14 +281,18 @@ class Customer(Aggregate):
     def _set_blocked(self, blocked: bool, at: datetime) -> None:
         if self.blocked is not blocked:
             self.blocked = blocked
-            self._record(
-                CustomerUpdated(
-                    tenant_id=self.tenant_id,
-                    occurred_at=at,
-                    customer_id=self.id,
-                    fields=("blocked",),
-                )
-            )
+            self._record(CustomerUpdated(**self._event_fields(at), fields=("blocked",)))
+
+    def _event_fields(self, at: datetime) -> "_EventFields":
+        return {"tenant_id": self.tenant_id, "occurred_at": at, "customer_id": self.id}
+
+
+class _EventFields(TypedDict):
+    """Fields common to all customer events."""
+
+    tenant_id: TenantId
+    occurred_at: datetime
+    customer_id: CustomerId
 
 
 def _address(text: str) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from types import EllipsisType
+from typing import TypedDict
 
 from commerce_agent.domain.entities.catalogue.errors import (
     BadProduct,
@@ -192,17 +193,13 @@ class Product(Aggregate):
         """Withdraw the product from sale without affecting existing orders. Idempotent."""
         if self.active:
             self.active = False
-            self._record(
-                ProductRetired(tenant_id=self.tenant_id, occurred_at=at, product_id=self.id)
-            )
+            self._record(ProductRetired(**self._event_fields(at)))
 
     def restore(self, *, at: datetime) -> None:
         """Put the product back on sale. Idempotent."""
         if not self.active:
             self.active = True
-            self._record(
-                ProductRestored(tenant_id=self.tenant_id, occurred_at=at, product_id=self.id)
-            )
+            self._record(ProductRestored(**self._event_fields(at)))
 
     def add_variant(self, draft: VariantDraft, *, at: datetime) -> Variant:
         """Add a variant. Raises the same errors as `create`."""
@@ -220,15 +217,7 @@ class Product(Aggregate):
         if not self.variants:
             raise BadProduct("a product needs at least one variant")
         for event, variant in (*changes, *new):
-            self._record(
-                event(
-                    tenant_id=self.tenant_id,
-                    occurred_at=at,
-                    product_id=self.id,
-                    variant_id=variant.id,
-                    sku=variant.sku,
-                )
-            )
+            self._record(event(**self._event_fields(at), variant_id=variant.id, sku=variant.sku))
 
     def sort_variants(self) -> None:
         """Put the variants in the order of the axes. Those without a value come last."""
@@ -251,9 +240,7 @@ class Product(Aggregate):
         self._replace_variant(replace(variant, price=checked))
         self._record(
             PriceChanged(
-                tenant_id=self.tenant_id,
-                occurred_at=at,
-                product_id=self.id,
+                **self._event_fields(at),
                 variant_id=variant_id,
                 amount=checked.amount,
                 currency=checked.currency,
@@ -278,15 +265,7 @@ class Product(Aggregate):
         if on_hand == variant.on_hand:
             return
         self._replace_variant(replace(variant, on_hand=on_hand))
-        self._record(
-            StockSet(
-                tenant_id=self.tenant_id,
-                occurred_at=at,
-                product_id=self.id,
-                variant_id=variant_id,
-                on_hand=on_hand,
-            )
-        )
+        self._record(StockSet(**self._event_fields(at), variant_id=variant_id, on_hand=on_hand))
 
     def change_variant(
         self,
@@ -326,15 +305,7 @@ class Product(Aggregate):
         if not fields:
             return
         self._replace_variant(after)
-        self._record(
-            VariantUpdated(
-                tenant_id=self.tenant_id,
-                occurred_at=at,
-                product_id=self.id,
-                variant_id=variant_id,
-                fields=fields,
-            )
-        )
+        self._record(VariantUpdated(**self._event_fields(at), variant_id=variant_id, fields=fields))
 
     def _append_variant(self, draft: VariantDraft, *, currency: str) -> Variant:
         if len(self.variants) >= MAX_VARIANTS:
@@ -362,14 +333,18 @@ class Product(Aggregate):
         for name, value in changes.items():
             setattr(self, name, value)
         if changes:
-            self._record(
-                ProductUpdated(
-                    tenant_id=self.tenant_id,
-                    occurred_at=at,
-                    product_id=self.id,
-                    fields=tuple(changes),
-                )
-            )
+            self._record(ProductUpdated(**self._event_fields(at), fields=tuple(changes)))
+
+    def _event_fields(self, at: datetime) -> "_EventFields":
+        return {"tenant_id": self.tenant_id, "occurred_at": at, "product_id": self.id}
+
+
+class _EventFields(TypedDict):
+    """Fields common to all product events."""
+
+    tenant_id: TenantId
+    occurred_at: datetime
+    product_id: ProductId
 
 
 def _lead_days(days: int) -> int:
