@@ -13,6 +13,7 @@ from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Queue
 from shared.persistence.database import Database, SystemRole, system_transaction
+from shared.persistence.mapping import from_row
 from shared.persistence.metadata import NOW
 from shared.persistence.tables import dead_letters
 from shared.persistence.unit_of_work import Transaction
@@ -155,16 +156,6 @@ async def _mark_redriven(
 
 
 def _letter(row: Row[Any]) -> DeadLetter:
-    return DeadLetter(
-        id=row.id,
-        tenant_id=TenantId(row.tenant_id),
-        queue=Queue(row.queue),
-        kind=row.kind,
-        key=row.key,
-        payload=row.payload,
-        attempts=row.attempts,
-        code=row.code,
-        detail=row.detail,
-        created_at=row.created_at,
-        redriven_at=row.redriven_at,
+    return from_row(
+        DeadLetter, row._mapping, tenant_id=TenantId(row.tenant_id), queue=Queue(row.queue)
     )

@@ -31,6 +31,7 @@ from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcas
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 _COUNTS: Final = text(
@@ -135,15 +136,12 @@ class SqlBroadcastQueries:
         [row] = await self._fetch(
             tenant_id, _RESULTS, broadcast=broadcast_id, window=ATTRIBUTION_WINDOW
         )
-        return BroadcastReport(
+        return from_row(
+            BroadcastReport,
+            row,
             progress=_progress(counts),
-            delivered=row["delivered"],
-            read=row["read"],
-            replied=row["replied"],
-            opted_out=row["opted_out"],
             failed_by_reason=_by_reason(counts, RecipientStatus.FAILED),
             skipped_by_reason=_by_reason(counts, RecipientStatus.SKIPPED),
-            orders=row["orders"],
             revenue=Money(row["revenue"], row["currency"]),
         )
 

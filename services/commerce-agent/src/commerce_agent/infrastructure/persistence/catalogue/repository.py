@@ -164,7 +164,9 @@ class SqlProductRepository(TenantStore):
             select(variants.c.product_id).where(
                 variants.c.tenant_id == self._tenant_id, variants.c.sku == func.any(list(skus))
             ),
-            select(products.c.id).filter_by(tenant_id=self._tenant_id, name=func.any(list(names))),
+            select(products.c.id).where(
+                products.c.tenant_id == self._tenant_id, products.c.name == func.any(list(names))
+            ),
         )
         await self._connection.execute(_DISABLE_PLAN_CACHE)
         ids = (await self._connection.execute(wanted)).scalars().all()

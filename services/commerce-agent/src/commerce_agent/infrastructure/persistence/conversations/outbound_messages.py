@@ -5,7 +5,7 @@ from dataclasses import asdict, replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import func, or_, select, text, update
+from sqlalchemy import ColumnElement, func, or_, select, text, update
 from sqlalchemy.dialects.postgresql import JSONB
 
 from commerce_agent.application.ports.conversations.send_store import (
@@ -211,11 +211,7 @@ class SqlSendStore:
                 sends.c.tenant_id == self._tenant_id,
                 sends.c.channel_id == channel_id,
                 sends.c.state != "failed",
-                or_(
-                    sends.c.native_id == native_id,
-                    sends.c.reserved_id == native_id,
-                    sends.c.echoed_id == native_id,
-                ),
+                _is_known_as(native_id),
             )
             .values(ack=func.greatest(func.coalesce(sends.c.ack, ack), ack))
             .returning(sends.c.id, sends.c.conversation_id)
@@ -230,11 +226,7 @@ class SqlSendStore:
             .where(
                 sends.c.tenant_id == self._tenant_id,
                 sends.c.channel_id == channel_id,
-                or_(
-                    sends.c.native_id == native_id,
-                    sends.c.reserved_id == native_id,
-                    sends.c.echoed_id == native_id,
-                ),
+                _is_known_as(native_id),
             )
             .limit(1)
         )
@@ -349,3 +341,8 @@ def send_task(
         ordering_key=str(conversation_id),
         position=seq,
     )
+
+
+def _is_known_as(native_id: str) -> ColumnElement[bool]:
+    ids = (sends.c.native_id, sends.c.reserved_id, sends.c.echoed_id)
+    return or_(*(column == native_id for column in ids))

@@ -337,14 +337,10 @@ def _is_attachment(row: Mapping[Any, Any]) -> bool:
 
 
 def _step(row: Mapping[Any, Any]) -> StepRow:
-    return StepRow(
-        step=row["step"],
-        call=row["call"],
-        kind=row["kind"],
-        name=row["name"],
+    return from_row(
+        StepRow,
+        row,
         body={name: value for name, value in row["body"].items() if name != "provider_data"},
-        result=row["result"],
-        milliseconds=row["milliseconds"],
         at=row["created_at"],
     )
 

@@ -188,14 +188,10 @@ class SqlCustomerTimeline:
 
 
 def _to_entry(row: Row[Any]) -> TimelineEntry:
-    return TimelineEntry(
-        id=row.id,
+    return from_row(
+        TimelineEntry,
+        row._mapping,
         kind=TimelineKind(row.kind),
-        at=row.at,
-        subject_id=row.subject_id,
-        number=row.number,
-        status=row.status,
         text=row.text or "",
         amount=None if row.amount is None else Money(row.amount, row.currency),
-        messages=row.messages,
     )

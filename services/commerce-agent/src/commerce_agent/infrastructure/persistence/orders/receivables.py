@@ -13,6 +13,7 @@ from commerce_agent.infrastructure.persistence.tables import customers
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 
@@ -68,18 +69,15 @@ class SqlReceivableQueries:
             page = await select_page(tx.connection, query, limit, cursor, **key)
         return Receivables(
             page=page.map(
-                lambda row: Receivable(
+                lambda row: from_row(
+                    Receivable,
+                    row,
                     order_id=row["id"],
-                    number=row["number"],
-                    customer_id=row["customer_id"],
                     customer_name=row["name"],
                     customer_phone=row["phone"],
                     total=Money(row["total"], currency),
                     paid=Money(row["paid"], currency),
                     due=Money(row["due"], currency),
-                    due_at=row["due_at"],
-                    is_overdue=row["is_overdue"],
-                    collect_later=row["collect_later"],
                     fulfilment_status=FulfilmentStatus(row["fulfilment_status"]),
                 )
             ),

@@ -20,6 +20,7 @@ from commerce_agent.domain.value_objects.tenants.service_rules import ServiceRul
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
+from shared.persistence.mapping import from_row
 
 _MINUTE: Final = timedelta(minutes=1)
 _DEFAULT_RULES: Final = ServiceRules()
@@ -131,14 +132,9 @@ def _to_tool(stored: Mapping[str, Any]) -> CustomTool:
     until = stored["previous_valid_until"]
     return CustomTool(
         id=UUID(stored["id"]),
-        definition=ToolDefinition(
-            name=stored["name"],
-            description=stored["description"],
-            url=stored["url"],
-            parameters=stored["parameters"],
-            timeout_seconds=stored["timeout_seconds"],
-            active=stored["active"],
-            auth_header=stored["auth_header"],
+        definition=from_row(
+            ToolDefinition,
+            stored,
             amount_words=tuple(stored["amount_words"]),
             link_hosts=tuple(stored["link_hosts"]),
         ),

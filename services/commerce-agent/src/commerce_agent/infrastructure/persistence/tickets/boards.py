@@ -25,6 +25,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 from commerce_agent.infrastructure.persistence.tickets.tables import ticket_boards, ticket_templates
 from shared.kernel.ids import TenantId
 from shared.persistence.database import database_now
+from shared.persistence.mapping import from_row
 
 _LOCK_COUNTER = text(
     "INSERT INTO ticket_numbers AS n (tenant_id, last) VALUES (:tenant, 0)"
@@ -74,17 +75,13 @@ def _board_row(board: TicketBoard) -> Row:
 
 
 def to_board(row: RowMapping) -> TicketBoard:
-    return TicketBoard(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        name=row["name"],
+    return from_row(
+        TicketBoard,
+        row,
         columns=tuple(
             Column(column["name"], tuple(map(TicketStatus, column["statuses"])))
             for column in row["columns"]
         ),
-        created_at=row["created_at"],
-        is_default=row["is_default"],
-        version=row["version"],
     )
 
 
@@ -102,19 +99,15 @@ def _template_row(template: TicketTemplate) -> Row:
 
 
 def to_template(row: RowMapping) -> TicketTemplate:
-    return TicketTemplate(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        content=TemplateDraft(
-            name=row["name"],
-            subject=row["subject"],
-            description=row["description"],
+    return from_row(
+        TicketTemplate,
+        row,
+        content=from_row(
+            TemplateDraft,
+            row,
             priority=TicketPriority(row["priority"]),
-            board_id=row["board_id"],
             checklist=tuple(row["checklist"]),
         ),
-        created_at=row["created_at"],
-        version=row["version"],
     )
 
 

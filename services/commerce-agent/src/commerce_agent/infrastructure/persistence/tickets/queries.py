@@ -4,7 +4,6 @@ import builtins
 from typing import Any
 
 from sqlalchemy import Boolean, ColumnElement, RowMapping, Select, func, literal_column, or_, select
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.ticket_queries import TicketFilter, TicketHistoryEntry
@@ -103,7 +102,7 @@ class SqlTicketQueries:
     ) -> Page[Comment]:
         """List comments, oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
         page = await self._page_for_ticket(tenant_id, ticket_comments, ticket_id, limit, cursor)
-        return page.map(_comment)
+        return page.map(lambda row: from_row(Comment, row, text=row["body"]))
 
     async def history(
         self,
@@ -165,11 +164,7 @@ class SqlTicketQueries:
 
     async def _select(self, tenant_id: TenantId, query: Select[Any]) -> builtins.list[RowMapping]:
         async with Transaction(self._database, tenant_id) as tx:
-            return await _rows(tx.connection, query)
-
-
-async def _rows(connection: AsyncConnection, query: Select[Any]) -> list[RowMapping]:
-    return list((await connection.execute(query)).mappings())
+            return list((await tx.connection.execute(query)).mappings())
 
 
 def _conditions(which: TicketFilter) -> list[ColumnElement[bool]]:
@@ -200,7 +195,3 @@ def _conditions(which: TicketFilter) -> list[ColumnElement[bool]]:
         is_number = number.isascii() and number.isdecimal() and len(number) < 10
         wanted.append(or_(in_subject, tickets.c.number == int(number)) if is_number else in_subject)
     return wanted
-
-
-def _comment(row: RowMapping) -> Comment:
-    return from_row(Comment, row, text=row["body"])
