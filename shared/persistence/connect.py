@@ -132,11 +132,7 @@ def create_engine(
     return engine
 
 
-async def is_behind_pooler(
-    connection: asyncpg.Connection,
-    *,
-    timeout: float | None = None,
-) -> bool:
+async def is_behind_pooler(connection: asyncpg.Connection, *, timeout: float | None = None) -> bool:
     """Detect a connection pooler, which reports a made-up process id at connection time."""
     # no prepared statement: a pooler in transaction mode may not support them
     query = f"SELECT WHERE pg_backend_pid() <> {int(connection.get_server_pid())}"

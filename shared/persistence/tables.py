@@ -432,9 +432,7 @@ jobs = Table(
         postgresql_where=text("status in ('QUEUED', 'PROCESSING', 'RETRYING')"),
     ),
     Index(
-        "ix_jobs_next_retry_at",
-        "next_retry_at",
-        postgresql_where=text("next_retry_at IS NOT NULL"),
+        "ix_jobs_next_retry_at", "next_retry_at", postgresql_where=text("next_retry_at IS NOT NULL")
     ),
     CheckConstraint(
         "status in ('QUEUED', 'PROCESSING', 'RETRYING', 'COMPLETED', 'FAILED', 'CANCELLED')",

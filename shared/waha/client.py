@@ -70,11 +70,7 @@ class WahaClient:
     """
 
     def __init__(
-        self,
-        client: httpx2.AsyncClient,
-        session: str,
-        *,
-        longest_call: timedelta = _CALL_TIMEOUT,
+        self, client: httpx2.AsyncClient, session: str, *, longest_call: timedelta = _CALL_TIMEOUT
     ) -> None:
         self._client = client
         self._call_timeout = longest_call.total_seconds()

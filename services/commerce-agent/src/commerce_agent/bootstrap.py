@@ -271,10 +271,7 @@ def assemble(
         email=SmtpMailer(work.database, keys, settings.email).handle,
     )
     callbacks = CallbackService(
-        SqlDeliveryRepository(work.database, keys),
-        sender,
-        CallLimiter(rng),
-        rng,
+        SqlDeliveryRepository(work.database, keys), sender, CallLimiter(rng), rng
     )
     graph = GraphClients(keys, settings.outbound_hosts, settings.waha.waha_timeout_seconds)
     templates = WhatsAppTemplateService(uow, MetaTemplateCatalog(graph))
@@ -350,9 +347,7 @@ async def _open_agent(
     async with AsyncExitStack() as opened:
         models = await opened.enter_async_context(
             open_models(
-                settings.llm,
-                allow_hosts=settings.security.outbound_allow_hosts,
-                guards=guards,
+                settings.llm, allow_hosts=settings.security.outbound_allow_hosts, guards=guards
             )
         )
         if guards is None:

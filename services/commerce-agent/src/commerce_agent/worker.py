@@ -41,9 +41,7 @@ TEMPLATE_SWEEP_INTERVAL: Final = timedelta(minutes=15)
 
 
 async def serve(
-    settings: PlatformSettings,
-    stop: asyncio.Event,
-    guards: "ResilienceState | None" = None,
+    settings: PlatformSettings, stop: asyncio.Event, guards: "ResilienceState | None" = None
 ) -> None:
     """Run until ``stop`` is set, then finish or release the running tasks.
 

@@ -23,11 +23,7 @@ from llm_worker.infrastructure.llm.probe import ModelProbe
 from llm_worker.infrastructure.persistence.jobs import SqlJobStore
 from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from llm_worker.interface.handlers import probe_handler
-from llm_worker.interface.handlers.message_handler import (
-    RUN_LIMIT,
-    MessageHandler,
-    RunningJobs,
-)
+from llm_worker.interface.handlers.message_handler import RUN_LIMIT, MessageHandler, RunningJobs
 from llm_worker.interface.handlers.probe_handler import ProbeHandler
 from shared.cache.open import open_cache
 from shared.config.settings import LlmSettings, PlatformSettings
@@ -59,10 +55,7 @@ class Container:
 
 @asynccontextmanager
 async def open_models(
-    settings: LlmSettings,
-    *,
-    allow_hosts: Sequence[str],
-    guards: ResilienceState | None = None,
+    settings: LlmSettings, *, allow_hosts: Sequence[str], guards: ResilienceState | None = None
 ) -> AsyncIterator[Models]:
     """Create the model clients and their caller, for this worker or the commerce agent.
 
@@ -111,9 +104,7 @@ async def build(
         open_queue_runtime(settings) as work,
         open_cache(settings.cache) as cache,
         open_models(
-            settings.llm,
-            allow_hosts=settings.security.outbound_allow_hosts,
-            guards=guards,
+            settings.llm, allow_hosts=settings.security.outbound_allow_hosts, guards=guards
         ) as models,
         BreakerStatusPublisher(cache, models.circuits, "llm-worker").running(),
         RunningJobs(SqlJobStore(work.database)).watched() as running,

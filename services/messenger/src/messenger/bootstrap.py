@@ -71,8 +71,7 @@ def make_routes(
     if settings.security.master_key is None:
         raise WeakKey("MASTER_KEY is not set")
     timeouts = SendTimeouts.of(
-        unknown=settings.conversation.unknown_send_seconds,
-        call=settings.waha.waha_timeout_seconds,
+        unknown=settings.conversation.unknown_send_seconds, call=settings.waha.waha_timeout_seconds
     )
     directory = ChannelDirectory(
         database=database,

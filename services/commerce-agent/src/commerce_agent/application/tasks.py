@@ -39,10 +39,7 @@ def turn_task(conversation_id: ConversationId, *, available_at: datetime | None 
     does not delete it.
     """
     return Task(
-        queue=Queue.CRM_TASKS,
-        kind=TURN_TASK,
-        key=str(conversation_id),
-        available_at=available_at,
+        queue=Queue.CRM_TASKS, kind=TURN_TASK, key=str(conversation_id), available_at=available_at
     )
 
 

@@ -164,10 +164,7 @@ def _failure(
 
 def _rates(context: AgentContext, offer: ShippingOffer) -> list[dict[str, str]]:
     return [
-        {
-            "name": each.name,
-            "fee": format_money(offer.fee(each), context.language),
-        }
+        {"name": each.name, "fee": format_money(offer.fee(each), context.language)}
         for each in offer.rates
     ]
 

@@ -25,12 +25,7 @@ from commerce_agent.domain.services.delivery.schedule import (
 )
 from commerce_agent.domain.services.text.map_links import ShortLink
 from commerce_agent.domain.value_objects.customers.phone import parse_phone
-from commerce_agent.domain.value_objects.delivery import (
-    PICK_UP,
-    Delivery,
-    DeliveryMethod,
-    Location,
-)
+from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod, Location
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 
 LAST_ADDRESS = "last_address"

@@ -36,12 +36,7 @@ from commerce_agent.application.services.orders.order_service import (
     OrderPreview,
     OrderService,
 )
-from commerce_agent.domain.entities.order import (
-    RECAP_TTL,
-    Order,
-    OrderNotOpen,
-    RecapOutdated,
-)
+from commerce_agent.domain.entities.order import RECAP_TTL, Order, OrderNotOpen, RecapOutdated
 from commerce_agent.domain.entities.orders.errors import BelowMinimum
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest

@@ -6,11 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from commerce_agent.domain.value_objects.ids import (
-    CustomerId,
-    OrderId,
-    UserId,
-)
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from shared.kernel.ids import ConversationId
 

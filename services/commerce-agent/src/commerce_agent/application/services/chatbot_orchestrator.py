@@ -21,11 +21,7 @@ from commerce_agent.application.agent_tools.payments import PaymentTools
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW, SaleOverview
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.ports.inbound import LocationFinder, MapLinkResolver
-from commerce_agent.application.ports.turns.shop_agent import (
-    AgentOutcome,
-    Journal,
-    Turn,
-)
+from commerce_agent.application.ports.turns.shop_agent import AgentOutcome, Journal, Turn
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.conversations.conversation_service import (

@@ -109,12 +109,7 @@ class LabelService:
         return removed
 
     async def remove(
-        self,
-        tenant_id: TenantId,
-        conversation_id: ConversationId,
-        label_id: LabelId,
-        *,
-        actor: str,
+        self, tenant_id: TenantId, conversation_id: ConversationId, label_id: LabelId, *, actor: str
     ) -> None:
         """Remove a label from a conversation. Raises `LabelNotFound` if it is not applied."""
         async with self.uow(tenant_id) as uow:

@@ -244,12 +244,7 @@ class Conversation(Aggregate):
         )
 
     def move(
-        self,
-        status: ConversationStatus,
-        *,
-        actor: str,
-        at: datetime,
-        until: datetime | None = None,
+        self, status: ConversationStatus, *, actor: str, at: datetime, until: datetime | None = None
     ) -> None:
         """Change the status. For a snooze, ``until`` is the time at which it ends."""
         wake_at = until if status is ConversationStatus.SNOOZED else None

@@ -140,10 +140,7 @@ class Member(Aggregate):
         if changes:
             self._record(
                 MemberChanged(
-                    tenant_id=self.tenant_id,
-                    occurred_at=at,
-                    user_id=self.id,
-                    fields=tuple(changes),
+                    tenant_id=self.tenant_id, occurred_at=at, user_id=self.id, fields=tuple(changes)
                 )
             )
 

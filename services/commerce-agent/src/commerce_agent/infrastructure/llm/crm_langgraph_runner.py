@@ -37,10 +37,7 @@ from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
     fallback_reply,
 )
-from commerce_agent.domain.services.text.blocks import (
-    insert_blocks,
-    strip_placeholder,
-)
+from commerce_agent.domain.services.text.blocks import insert_blocks, strip_placeholder
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED
 from commerce_agent.infrastructure.llm import journal_view as view

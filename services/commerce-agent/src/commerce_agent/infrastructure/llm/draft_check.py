@@ -22,11 +22,7 @@ from commerce_agent.domain.services.reply_check.vocabulary import content_words
 from commerce_agent.domain.services.text.blocks import strip_placeholders, unknown_placeholders
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.replies import (
-    NO_FACTS,
-    FactKind,
-    TurnFacts,
-)
+from commerce_agent.domain.value_objects.replies import NO_FACTS, FactKind, TurnFacts
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.checking_model import CheckingModel, json_value_at
 from commerce_agent.infrastructure.llm.draft_prompt import turn_messages

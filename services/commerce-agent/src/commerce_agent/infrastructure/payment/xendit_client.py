@@ -15,10 +15,7 @@ from commerce_agent.application.ports.payments.gateway import (
     TransactionState,
     TransactionStatus,
 )
-from commerce_agent.infrastructure.payment.provider_http import (
-    TIMEOUT,
-    ProviderHttp,
-)
+from commerce_agent.infrastructure.payment.provider_http import TIMEOUT, ProviderHttp
 from commerce_agent.infrastructure.payment.wire import (
     read_event,
     read_id,

@@ -3,16 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import asdict
 
-from sqlalchemy import (
-    Column,
-    Index,
-    Integer,
-    PrimaryKeyConstraint,
-    RowMapping,
-    Table,
-    Text,
-    text,
-)
+from sqlalchemy import Column, Index, Integer, PrimaryKeyConstraint, RowMapping, Table, Text, text
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 

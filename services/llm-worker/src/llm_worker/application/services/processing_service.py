@@ -5,11 +5,7 @@ from dataclasses import field
 from datetime import timedelta
 from typing import Any, Protocol
 
-from llm_worker.application.dto.processing_dto import (
-    ProcessingRequest,
-    ProcessingResult,
-    RunRecord,
-)
+from llm_worker.application.dto.processing_dto import ProcessingRequest, ProcessingResult, RunRecord
 from llm_worker.application.ports.llm_settings import (
     LLMSettingsSource,
     TenantLLMSettings,

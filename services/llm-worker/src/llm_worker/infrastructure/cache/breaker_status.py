@@ -8,10 +8,7 @@ from contextlib import asynccontextmanager
 
 import structlog
 
-from llm_worker.infrastructure.llm.circuit_breaker import (
-    CircuitBreakerRegistry,
-    CircuitStatistics,
-)
+from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry, CircuitStatistics
 from shared.breakers import (
     PUBLISH_INTERVAL,
     RESETS,

@@ -40,11 +40,7 @@ from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
 from llm_worker.infrastructure.llm.errors import MalformedToolCall, ModelRefused, as_platform_error
 from llm_worker.infrastructure.llm.fallback import Failure, chain_error, max_retry_after
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
-from llm_worker.infrastructure.llm.prepared import (
-    PreparedModel,
-    ToolSet,
-    ToolSets,
-)
+from llm_worker.infrastructure.llm.prepared import PreparedModel, ToolSet, ToolSets
 from llm_worker.infrastructure.llm.prompts import messages_for_model
 from llm_worker.infrastructure.llm.provider_data import carrying, provider_data_of
 from llm_worker.infrastructure.llm.response_validator import (

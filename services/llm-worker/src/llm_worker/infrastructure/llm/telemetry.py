@@ -21,11 +21,7 @@ CIRCUIT_STATE = Gauge(
     "0 closed, 1 half open, 2 open; a circuit is provider, model and a digest of address and key",
     ["circuit"],
 )
-WAITING = Gauge(
-    "llm_calls_waiting",
-    "Calls waiting for a concurrency slot",
-    ["provider", "model"],
-)
+WAITING = Gauge("llm_calls_waiting", "Calls waiting for a concurrency slot", ["provider", "model"])
 SECONDS = Histogram(
     "llm_call_seconds",
     "Duration of one attempt",

@@ -235,8 +235,7 @@ _COMPLETE_AND_CALL_BACK = SingleStatement(
 _FAILED = "status = 'FAILED', error_code = g.error_code, error = g.error, next_retry_at = NULL,"
 _FAIL = _transition_statement(f"{_FAILED} finished_at = platform_now(), ")
 _FAIL_UNSTARTED = _transition_statement(
-    f"{_FAILED} finished_at = platform_now(), ",
-    "j.status IN ('QUEUED', 'PROCESSING', 'RETRYING')",
+    f"{_FAILED} finished_at = platform_now(), ", "j.status IN ('QUEUED', 'PROCESSING', 'RETRYING')"
 )
 _RETRY = _transition_statement(
     """

@@ -6,12 +6,7 @@ from sqlalchemy import delete, select, text
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from llm_worker.domain.entities.llm_budget import (
-    LLMBudget,
-    LLMBudgetSpent,
-    LLMUsage,
-    OverBudget,
-)
+from llm_worker.domain.entities.llm_budget import LLMBudget, LLMBudgetSpent, LLMUsage, OverBudget
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL, TENANT_DAY_SQL
 from llm_worker.infrastructure.persistence.tables import llm_budgets
 from shared.kernel.ids import TenantId

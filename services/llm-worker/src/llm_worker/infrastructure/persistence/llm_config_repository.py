@@ -12,11 +12,7 @@ from sqlalchemy.dialects.postgresql import distinct_on
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from llm_worker.domain.entities.llm_config import (
-    InvalidLLMConfig,
-    KeyNotAllowed,
-    LLMConfig,
-)
+from llm_worker.domain.entities.llm_config import InvalidLLMConfig, KeyNotAllowed, LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import (
     LLMConfigChanged,
     LLMConfigNotFound,
@@ -50,10 +46,7 @@ _EVERY = (
     .ext(distinct_on(llm_configs.c.name))
     .where(_VISIBLE)
     .order_by(
-        llm_configs.c.name,
-        llm_configs.c.active.desc(),
-        _OWN_FIRST,
-        llm_configs.c.version.desc(),
+        llm_configs.c.name, llm_configs.c.active.desc(), _OWN_FIRST, llm_configs.c.version.desc()
     )
 )
 _NEWEST = _EVERY.where(llm_configs.c.active)
@@ -78,10 +71,7 @@ class SqlLLMConfigRepository:
     """
 
     def __init__(
-        self,
-        connection: AsyncConnection,
-        tenant_id: TenantId | None,
-        cipher: TenantCipher | None,
+        self, connection: AsyncConnection, tenant_id: TenantId | None, cipher: TenantCipher | None
     ) -> None:
         self._connection = connection
         self._tenant_id = tenant_id

@@ -6,10 +6,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from llm_worker.domain.entities.prompt_template import PromptTemplate
 from llm_worker.domain.repositories.prompt_template_repository import PromptTemplateNotFound
-from llm_worker.domain.repositories.published import (
-    PlatformRowsAreReadOnly,
-    VersionNotFound,
-)
+from llm_worker.domain.repositories.published import PlatformRowsAreReadOnly, VersionNotFound
 from llm_worker.infrastructure.persistence.invalid_rows import Loaded, load_rows
 from llm_worker.infrastructure.persistence.published import Found, PublishedRows
 from llm_worker.infrastructure.persistence.tables import prompt_templates

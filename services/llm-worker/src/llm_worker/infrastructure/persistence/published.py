@@ -8,11 +8,7 @@ from sqlalchemy.dialects.postgresql import distinct_on
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from llm_worker.domain.repositories.published import (
-    NoEarlierVersion,
-    VersionNotFound,
-    VersionTaken,
-)
+from llm_worker.domain.repositories.published import NoEarlierVersion, VersionNotFound, VersionTaken
 from shared.kernel.ids import TenantId, new_id
 
 Key = Mapping[str, str]

@@ -62,8 +62,7 @@ llm_configs = Table(
         name="cache_prices",
     ),
     CheckConstraint(
-        "jsonb_typeof(fallbacks) = 'array' and jsonb_array_length(fallbacks) <= 5",
-        name="fallbacks",
+        "jsonb_typeof(fallbacks) = 'array' and jsonb_array_length(fallbacks) <= 5", name="fallbacks"
     ),
     CheckConstraint(
         "structured_output in ('auto', 'json_schema', 'tool', 'json_text')",

@@ -10,11 +10,7 @@ from functools import cache, partial
 from typing import Any, TypeAlias
 from uuid import UUID
 
-from llm_worker.application.dto.processing_dto import (
-    ProcessingRequest,
-    ProcessingResult,
-    RunRecord,
-)
+from llm_worker.application.dto.processing_dto import ProcessingRequest, ProcessingResult, RunRecord
 from llm_worker.application.ports.jobs import JobNotifier, JobStore, Run, RunningJob
 from llm_worker.application.services.processing_service import ProcessingService, TextStream
 from llm_worker.domain.services.job_retry import GiveUp, decide_retry
@@ -180,12 +176,7 @@ class MessageHandler:
         )
 
     def _failure(
-        self,
-        claim: Claim,
-        job: RunningJob,
-        record: RunRecord,
-        error: DomainError,
-        left: timedelta,
+        self, claim: Claim, job: RunningJob, record: RunRecord, error: DomainError, left: timedelta
     ) -> tuple[End, str]:
         decision = decide_retry(
             error,

@@ -261,12 +261,7 @@ async def queue_staff_reply(
     )
     await uow.turns.end_open(conversation.id, TurnOutcome.ANSWERED_BY_PERSON)
     sent = await uow.sends.add(
-        conversation,
-        parts,
-        kind=SendKind.STAFF,
-        reply_id=reply_id,
-        author=actor,
-        reply_to=reply_to,
+        conversation, parts, kind=SendKind.STAFF, reply_id=reply_id, author=actor, reply_to=reply_to
     )
     await record_first_reply(uow, conversation, actor=actor, at=at)
     uow.tx.record(

@@ -138,12 +138,7 @@ class InboxService:
         return note
 
     async def add_participant(
-        self,
-        tenant_id: TenantId,
-        conversation_id: ConversationId,
-        member_id: UserId,
-        *,
-        actor: str,
+        self, tenant_id: TenantId, conversation_id: ConversationId, member_id: UserId, *, actor: str
     ) -> None:
         """Add a participant, who then sees the conversation regardless of their visibility.
 
@@ -158,12 +153,7 @@ class InboxService:
         await self.announcements.conversation_changed(tenant_id, conversation_id)
 
     async def remove_participant(
-        self,
-        tenant_id: TenantId,
-        conversation_id: ConversationId,
-        member_id: UserId,
-        *,
-        actor: str,
+        self, tenant_id: TenantId, conversation_id: ConversationId, member_id: UserId, *, actor: str
     ) -> None:
         """Remove a participant. Raises `ConversationNotFound`, `MemberNotFound`."""
         async with self.uow(tenant_id) as uow:
@@ -213,12 +203,7 @@ class InboxService:
 
 
 async def _assign(
-    uow: UnitOfWork,
-    conversation: Conversation,
-    changes: InboxChanges,
-    *,
-    actor: str,
-    at: datetime,
+    uow: UnitOfWork, conversation: Conversation, changes: InboxChanges, *, actor: str, at: datetime
 ) -> None:
     assignee = None if changes.unassign else conversation.assignee
     if changes.assignee is not None:
@@ -231,12 +216,7 @@ async def _assign(
 
 
 async def _change_status(
-    uow: UnitOfWork,
-    conversation: Conversation,
-    changes: InboxChanges,
-    *,
-    actor: str,
-    at: datetime,
+    uow: UnitOfWork, conversation: Conversation, changes: InboxChanges, *, actor: str, at: datetime
 ) -> None:
     assert changes.status is not None
     until = changes.snoozed_until

@@ -83,10 +83,7 @@ async def record_rating(
         language_of(customer.language, shop.language), is_poor=answer.rating.is_poor
     )
     await uow.sends.add(
-        conversation,
-        [MessagePart(body=line)],
-        kind=SendKind.NOTICE,
-        reply_id=ReplyId(new_id()),
+        conversation, [MessagePart(body=line)], kind=SendKind.NOTICE, reply_id=ReplyId(new_id())
     )
 
 

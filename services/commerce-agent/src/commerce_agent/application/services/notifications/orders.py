@@ -34,10 +34,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     render_notification,
 )
 from commerce_agent.domain.services.customer_texts.orders import clock_text, order_text, placed_text
-from commerce_agent.domain.services.customer_texts.payments import (
-    is_being_confirmed,
-    receipt_of,
-)
+from commerce_agent.domain.services.customer_texts.payments import is_being_confirmed, receipt_of
 from commerce_agent.domain.services.customer_texts.proofs import checking_line
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.payments import deadlines as payment_deadlines

@@ -92,11 +92,7 @@ class OrderService:
             return await uow.orders.get(order_id)
 
     async def open_draft(
-        self,
-        tenant_id: TenantId,
-        customer_id: CustomerId,
-        *,
-        effect: Effect[Order] | None = None,
+        self, tenant_id: TenantId, customer_id: CustomerId, *, effect: Effect[Order] | None = None
     ) -> Order:
         """Return the customer's open basket, creating one if needed.
 

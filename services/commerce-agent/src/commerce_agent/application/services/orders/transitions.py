@@ -7,10 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.application.services.order_numbers import allocate_number
-from commerce_agent.application.services.orders.changes import (
-    PLATFORM,
-    find_replaced,
-)
+from commerce_agent.application.services.orders.changes import PLATFORM, find_replaced
 from commerce_agent.application.services.payments.applications import (
     carry_receipts,
     complete_sale,

@@ -5,9 +5,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import TypedDict
 
-from commerce_agent.application.services.payments.applications import (
-    book_applied,
-)
+from commerce_agent.application.services.payments.applications import book_applied
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     escalate_unapplied,

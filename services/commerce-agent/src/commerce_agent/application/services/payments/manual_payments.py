@@ -24,9 +24,7 @@ from commerce_agent.application.services.payments.corrections import (
     find_reversible,
     reverse_receipt,
 )
-from commerce_agent.application.services.payments.escalations import (
-    resolve_unapplied,
-)
+from commerce_agent.application.services.payments.escalations import resolve_unapplied
 from commerce_agent.application.services.payments.status_sync import (
     PaymentConflict,
     PaymentStatusSync,

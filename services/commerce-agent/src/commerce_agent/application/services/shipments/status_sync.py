@@ -5,11 +5,7 @@ from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.delivery import (
-    Booking,
-    BookingOutcomeUnknown,
-    BookingRefused,
-)
+from commerce_agent.application.ports.delivery import Booking, BookingOutcomeUnknown, BookingRefused
 from commerce_agent.application.services.delivery import DeliverySettings
 from commerce_agent.application.services.orders.transitions import ship_order
 from commerce_agent.application.services.payments.rest import process_rest

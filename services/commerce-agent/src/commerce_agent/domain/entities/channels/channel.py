@@ -296,10 +296,7 @@ class Channel(Aggregate):
             self.state = state
             self._record(
                 ChannelStateChanged(
-                    tenant_id=self.tenant_id,
-                    occurred_at=at,
-                    channel_id=self.id,
-                    state=state.value,
+                    tenant_id=self.tenant_id, occurred_at=at, channel_id=self.id, state=state.value
                 )
             )
 

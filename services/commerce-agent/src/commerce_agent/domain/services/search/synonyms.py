@@ -353,10 +353,7 @@ def parse_synonyms(entries: Iterable[tuple[str, Iterable[str]]]) -> Iterator[tup
 
 @cache
 def _built_in_pairs() -> tuple[tuple[Phrase, Phrase], ...]:
-    known_words = (
-        *((term, text.split(",")) for term, text in _BUILT_IN.items()),
-        *_SYNONYM_GROUPS,
-    )
+    known_words = (*((term, text.split(",")) for term, text in _BUILT_IN.items()), *_SYNONYM_GROUPS)
     built_in = (
         (form, meanings)
         for term, meanings in known_words

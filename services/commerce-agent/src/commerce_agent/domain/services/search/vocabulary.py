@@ -275,11 +275,7 @@ class CatalogueVocabulary:
         if len(sound) <= _SHORT_WORD_LENGTH:
             at_least = max(at_least, _MIN_SIMILARITY_SHORT)
         found = process.extract(
-            sound,
-            self._sounds,
-            scorer=fuzz.ratio,
-            score_cutoff=at_least,
-            limit=_MAX_CORRECTIONS,
+            sound, self._sounds, scorer=fuzz.ratio, score_cutoff=at_least, limit=_MAX_CORRECTIONS
         )
         close = [sound for sound, score, _ in found if score >= found[0][1] - _SCORE_MARGIN]
         return tuple((guess,) for sound in close for guess in self._by_sound[sound])

@@ -15,10 +15,7 @@ from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.infrastructure.persistence.catalogue.deposits import to_deposit
 from commerce_agent.infrastructure.persistence.catalogue.options import to_option_groups
 from commerce_agent.infrastructure.persistence.catalogue.repository import PRODUCT_COLUMNS
-from commerce_agent.infrastructure.persistence.catalogue.values import (
-    to_axes,
-    to_quantity_prices,
-)
+from commerce_agent.infrastructure.persistence.catalogue.values import to_axes, to_quantity_prices
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money

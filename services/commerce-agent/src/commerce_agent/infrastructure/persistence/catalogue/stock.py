@@ -36,10 +36,7 @@ IS_LOW = (
     products.c.active & variants.c.active & variants.c.track_stock & (AVAILABLE <= LOW_STOCK_LIMIT)
 )
 
-_BY_ID = (
-    variants.c.tenant_id == bindparam("tenant"),
-    variants.c.id == bindparam("variant"),
-)
+_BY_ID = (variants.c.tenant_id == bindparam("tenant"), variants.c.id == bindparam("variant"))
 _QUANTITY = bindparam("wanted", type_=variants.c.reserved.type)
 _WAS_MADE_TO_ORDER = exists().where(
     stock_movements.c.tenant_id == bindparam("tenant"),

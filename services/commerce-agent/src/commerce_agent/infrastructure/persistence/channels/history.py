@@ -61,8 +61,7 @@ class SqlChannelHistory(TenantStore):
 
     async def unknown_ids(self, channel_id: ChannelId, native_ids: Sequence[str]) -> set[str]:
         rows = await self._connection.execute(
-            _UNKNOWN,
-            {"tenant": self._tenant_id, "channel": channel_id, "ids": list(native_ids)},
+            _UNKNOWN, {"tenant": self._tenant_id, "channel": channel_id, "ids": list(native_ids)}
         )
         return set(rows.scalars())
 

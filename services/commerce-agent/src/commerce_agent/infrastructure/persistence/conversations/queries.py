@@ -29,11 +29,7 @@ from commerce_agent.domain.value_objects.conversation_state import (
     ConversationStatus,
     Owner,
 )
-from commerce_agent.domain.value_objects.ids import (
-    LabelId,
-    ReplyId,
-    UserId,
-)
+from commerce_agent.domain.value_objects.ids import LabelId, ReplyId, UserId
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.paging import select_page

@@ -382,10 +382,7 @@ class SqlConversationRepository:
         return conversation
 
     def _by_id(self, conversation_id: ConversationId) -> tuple[Any, Any]:
-        return (
-            conversations.c.tenant_id == self._tenant_id,
-            conversations.c.id == conversation_id,
-        )
+        return (conversations.c.tenant_id == self._tenant_id, conversations.c.id == conversation_id)
 
     def _key(self, conversation_id: ConversationId) -> dict[str, Any]:
         return {"tenant": self._tenant_id, "conversation": conversation_id}

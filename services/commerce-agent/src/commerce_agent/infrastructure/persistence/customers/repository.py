@@ -14,10 +14,7 @@ from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.infrastructure.persistence.base.identity_map import (
-    IdentityMap,
-    Row,
-)
+from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.customers.erasure import erase_customer_data
 from commerce_agent.infrastructure.persistence.tables import customer_aliases, customers
@@ -122,8 +119,7 @@ class SqlCustomerRepository(TenantStore):
         wanted = sorted(set(addresses))
         await lock_names(self._connection, *address_lock_names(self._tenant_id, wanted))
         owners = select(customer_aliases.c.customer_id).where(
-            customer_aliases.c.tenant_id == self._tenant_id,
-            customer_aliases.c.address.in_(wanted),
+            customer_aliases.c.tenant_id == self._tenant_id, customer_aliases.c.address.in_(wanted)
         )
         return tuple(await self._select(customers.c.id.in_(owners)))
 

@@ -17,10 +17,7 @@ from commerce_agent.domain.value_objects.order_status import (
     OrderStatus,
 )
 from commerce_agent.infrastructure.persistence.base.paging import select_page
-from commerce_agent.infrastructure.persistence.orders.queries import (
-    AWAITS_CASH,
-    overview_page,
-)
+from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH, overview_page
 from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.shipments import shipments

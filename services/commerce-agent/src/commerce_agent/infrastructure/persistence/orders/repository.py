@@ -32,20 +32,12 @@ from commerce_agent.domain.entities.order import (
 )
 from commerce_agent.domain.entities.orders.line import PriceKind
 from commerce_agent.domain.entities.orders.write_off import WriteOff, WriteOffKind
-from commerce_agent.domain.value_objects.ids import (
-    CustomerId,
-    OrderId,
-    ProductId,
-    VariantId,
-)
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.infrastructure.persistence.base.identity_map import (
-    IdentityMap,
-    Row,
-)
+from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.options import (
     option_rows,

@@ -21,10 +21,7 @@ from commerce_agent.domain.value_objects.payments import (
     PaymentStatus,
     Posting,
 )
-from commerce_agent.infrastructure.persistence.base.identity_map import (
-    IdentityMap,
-    Row,
-)
+from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.payments.tables import (
     ledger_entries,

@@ -40,10 +40,7 @@ payment_accounts = Table(
     belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
     Index(
-        "uq_payment_accounts_default",
-        "tenant_id",
-        unique=True,
-        postgresql_where=text("is_default"),
+        "uq_payment_accounts_default", "tenant_id", unique=True, postgresql_where=text("is_default")
     ),
     CheckConstraint("provider ~ '^[a-z][a-z0-9_]{0,62}$'", name="provider"),
     CheckConstraint("active or not is_default", name="default_is_active"),

@@ -21,10 +21,7 @@ from commerce_agent.domain.entities.order_return import (
 )
 from commerce_agent.domain.events.order_events import OrderDelivered, OrderShipped
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId
-from commerce_agent.infrastructure.persistence.base.identity_map import (
-    IdentityMap,
-    Row,
-)
+from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.tables import returns

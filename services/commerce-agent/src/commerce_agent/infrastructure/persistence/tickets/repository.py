@@ -18,11 +18,7 @@ from commerce_agent.domain.entities.ticket import (
 from commerce_agent.domain.events.ticket_events import TicketEvent
 from commerce_agent.domain.services.sla import SlaClock
 from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, OrderId, TicketId
-from commerce_agent.domain.value_objects.ticket_status import (
-    UNSOLVED,
-    TicketPriority,
-    TicketStatus,
-)
+from commerce_agent.domain.value_objects.ticket_status import UNSOLVED, TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
@@ -115,8 +111,7 @@ class SqlTicketRepository:
 
     async def resolved_in(self, conversation_id: ConversationId) -> list[Ticket]:
         return await self._all(
-            tickets.c.conversation_id == conversation_id,
-            tickets.c.status == TicketStatus.RESOLVED,
+            tickets.c.conversation_id == conversation_id, tickets.c.status == TicketStatus.RESOLVED
         )
 
     async def of_customer(

@@ -38,10 +38,7 @@ from shared.security.crypto import KeyRing
 
 log = structlog.get_logger()
 
-_IDS = (
-    bindparam("tenant", type_=PG_UUID),
-    bindparam("job", type_=PG_UUID),
-)
+_IDS = (bindparam("tenant", type_=PG_UUID), bindparam("job", type_=PG_UUID))
 _JOB_OR_DELIVERY = (*_IDS, bindparam("delivery", type_=PG_UUID))
 _DELIVERY = (bindparam("tenant", type_=PG_UUID), bindparam("id", type_=PG_UUID))
 

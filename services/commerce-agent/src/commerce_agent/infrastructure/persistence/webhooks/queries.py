@@ -105,10 +105,7 @@ class SqlWebhookDeliveries:
 
 
 def _by_id(tenant_id: TenantId, delivery_id: UUID) -> tuple[ColumnElement[bool], ...]:
-    return (
-        webhook_deliveries.c.tenant_id == tenant_id,
-        webhook_deliveries.c.id == delivery_id,
-    )
+    return (webhook_deliveries.c.tenant_id == tenant_id, webhook_deliveries.c.id == delivery_id)
 
 
 def _delivery(row: Row[Any]) -> DeliveryRow:

@@ -38,11 +38,7 @@ class ClientPool:
     """
 
     def __init__(
-        self,
-        transport: Transport,
-        *,
-        capacity: int = 128,
-        grace: timedelta = timedelta(minutes=15),
+        self, transport: Transport, *, capacity: int = 128, grace: timedelta = timedelta(minutes=15)
     ) -> None:
         self._transport = transport
         self._capacity = capacity
