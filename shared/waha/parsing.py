@@ -7,17 +7,8 @@ raised is `Unreadable`.
 from collections.abc import Callable
 from typing import Any
 
+from shared.channels import events
 from shared.channels.addresses import phone_of
-from shared.channels.events import (
-    AckEvent,
-    ChannelEvent,
-    EditedEvent,
-    IgnoredEvent,
-    MessageEvent,
-    ReactionEvent,
-    RevokedEvent,
-    SessionStatusEvent,
-)
 from shared.channels.json_fields import (
     Unreadable,
     dig,
@@ -44,7 +35,7 @@ _HISTORY = "history"
 _NO_ADDRESSES = OwnAddresses()
 
 
-def parse_event(body: bytes) -> ChannelEvent:
+def parse_event(body: bytes) -> events.ChannelEvent:
     """Read one webhook body.
 
     Raises:
@@ -56,7 +47,7 @@ def parse_event(body: bytes) -> ChannelEvent:
         raise Unreadable("The event has no name or no session")
     reader = _READERS.get(event)
     if reader is None:
-        return IgnoredEvent(session=session, reason="not_used", event=event)
+        return events.IgnoredEvent(session=session, reason="not_used", event=event)
     payload = envelope.get("payload")
     if not isinstance(payload, dict):
         raise Unreadable(f"{event} has no payload")
@@ -67,7 +58,7 @@ def parse_event(body: bytes) -> ChannelEvent:
 
 def parse_message(
     payload: dict[str, Any], *, session: str, me: OwnAddresses = _NO_ADDRESSES
-) -> MessageEvent | IgnoredEvent:
+) -> events.MessageEvent | events.IgnoredEvent:
     """Read a message of a chat's history; it is marked as recovered.
 
     Raises:
@@ -75,7 +66,7 @@ def parse_message(
     """
     context = _Context(session, _HISTORY, me, None)
     found = _message(context, payload)
-    assert isinstance(found, MessageEvent | IgnoredEvent)
+    assert isinstance(found, events.MessageEvent | events.IgnoredEvent)
     return found
 
 
@@ -85,8 +76,8 @@ class _Context:
     def __init__(self, session: str, event: str, me: OwnAddresses, timestamp: Any) -> None:
         self.session, self.event, self.me, self.timestamp = session, event, me, timestamp
 
-    def ignored(self, reason: str) -> IgnoredEvent:
-        return IgnoredEvent(session=self.session, reason=reason, event=self.event)
+    def ignored(self, reason: str) -> events.IgnoredEvent:
+        return events.IgnoredEvent(session=self.session, reason=reason, event=self.event)
 
 
 def _required_id(payload: dict[str, Any], context: _Context) -> MessageId:
@@ -96,7 +87,7 @@ def _required_id(payload: dict[str, Any], context: _Context) -> MessageId:
     return found
 
 
-def _message(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
+def _message(context: _Context, payload: dict[str, Any]) -> events.ChannelEvent:
     message = _required_id(payload, context)
     chat_target = find_chat(payload, message, context.me)
     if chat_target.chat is None:
@@ -105,7 +96,7 @@ def _message(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
         return context.ignored("protocol")
     kind, body, content = read_content(payload)
     quoted = content.get("quoted")
-    return MessageEvent(
+    return events.MessageEvent(
         session=context.session,
         native_id=message.native,
         chat=chat_target.chat,
@@ -129,7 +120,7 @@ def _sender(chat_target: ChatTarget, me: OwnAddresses) -> str:
     return me.number or next(iter(sorted(me.addresses)), "me")
 
 
-def _edited(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
+def _edited(context: _Context, payload: dict[str, Any]) -> events.ChannelEvent:
     message = _required_id(payload, context)
     chat_target = find_chat(payload, message, context.me)
     if chat_target.chat is None:
@@ -140,7 +131,7 @@ def _edited(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
         dig(raw, "protocolMessage", "key", "id|ID"),
         dig(raw, "editedMessage", "message", "protocolMessage", "key", "id|ID"),
     )
-    return EditedEvent(
+    return events.EditedEvent(
         session=context.session,
         native_id=next((found for value in edited if (found := native_of(value))), message.native),
         chat=chat_target.chat,
@@ -151,7 +142,7 @@ def _edited(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
     )
 
 
-def _revoked(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
+def _revoked(context: _Context, payload: dict[str, Any]) -> events.ChannelEvent:
     after, before = payload.get("after"), payload.get("before")
     raw = dig(after, "_data", "message|Message")
     # each engine puts the deleted message's id in a different field; use the first one found
@@ -169,7 +160,7 @@ def _revoked(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
     chat_target = find_chat(source, read_id(source.get("id")), context.me)
     if chat_target.chat is None and chat_target.refusal not in ("unknown_address", "own_chat"):
         return context.ignored(chat_target.refusal or "unknown_address")
-    return RevokedEvent(
+    return events.RevokedEvent(
         session=context.session,
         native_id=native_id,
         chat=chat_target.chat,
@@ -180,7 +171,7 @@ def _revoked(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
     )
 
 
-def _reaction(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
+def _reaction(context: _Context, payload: dict[str, Any]) -> events.ChannelEvent:
     message = _required_id(payload, context)
     chat_target = find_chat(payload, message, context.me)
     target = native_of(dig(payload, "reaction", "messageId"))
@@ -188,7 +179,7 @@ def _reaction(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
         return context.ignored(chat_target.refusal or "unknown_address")
     if target is None:
         return context.ignored("target_unknown")
-    return ReactionEvent(
+    return events.ReactionEvent(
         session=context.session,
         native_id=message.native,
         target_id=target,
@@ -203,7 +194,7 @@ def _reaction(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
 _ACK_NAMES = {"ERROR": -1, "PENDING": 0, "SERVER": 1, "DEVICE": 2, "READ": 3, "PLAYED": 4}
 
 
-def _ack(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
+def _ack(context: _Context, payload: dict[str, Any]) -> events.ChannelEvent:
     message = _required_id(payload, context)
     chat_target = find_chat(payload, message, context.me)
     if chat_target.chat is None and chat_target.refusal not in ("unknown_address", "own_chat"):
@@ -214,7 +205,7 @@ def _ack(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
         level = _ACK_NAMES.get(named) if isinstance(named, str) else None
     if level is None or level not in _ACK_NAMES.values():
         return context.ignored("ack_unknown")
-    return AckEvent(
+    return events.AckEvent(
         session=context.session,
         native_id=message.native,
         chat=chat_target.chat,
@@ -223,18 +214,18 @@ def _ack(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
     )
 
 
-def _session_status(context: _Context, payload: dict[str, Any]) -> ChannelEvent:
+def _session_status(context: _Context, payload: dict[str, Any]) -> events.ChannelEvent:
     status = name(payload.get("status"))
     if status is None:
         return context.ignored("status_unknown")
-    return SessionStatusEvent(
+    return events.SessionStatusEvent(
         session=context.session,
         status=status.lower()[:64],
         phone=phone_of(context.me.number) if context.me.number else None,
     )
 
 
-_READERS: dict[str, Callable[[_Context, dict[str, Any]], ChannelEvent]] = {
+_READERS: dict[str, Callable[[_Context, dict[str, Any]], events.ChannelEvent]] = {
     "message": _message,
     "message.any": _message,
     "message.edited": _edited,

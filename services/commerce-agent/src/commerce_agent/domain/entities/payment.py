@@ -6,16 +6,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Final, TypedDict
 
-from commerce_agent.domain.events.payment_events import (
-    PaymentApplied,
-    PaymentDisputed,
-    PaymentEnded,
-    PaymentReceived,
-    PaymentRecorded,
-    PaymentRefunded,
-    PaymentReversed,
-    PaymentStarted,
-)
+from commerce_agent.domain.events import payment_events
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payments import (
     Balance,
@@ -193,7 +184,7 @@ class Payment(Aggregate):
             balance=Balance(currency=amount.currency),
         )
         payment._record(
-            PaymentStarted(
+            payment_events.PaymentStarted(
                 **payment._event_fields(at),
                 amount=amount.amount,
                 currency=amount.currency,
@@ -239,7 +230,7 @@ class Payment(Aggregate):
             paid_into=paid_into,
         )
         payment._record(
-            PaymentRecorded(
+            payment_events.PaymentRecorded(
                 **payment._event_fields(at),
                 amount=received.amount,
                 currency=received.currency,
@@ -341,7 +332,7 @@ class Payment(Aggregate):
     def end(self, status: PaymentStatus, *, at: datetime) -> None:
         """End the attempt without payment. Raises `IllegalPaymentTransition`."""
         self._transition_to(status, at)
-        self._record(PaymentEnded(**self._event_fields(at), status=status.value))
+        self._record(payment_events.PaymentEnded(**self._event_fields(at), status=status.value))
 
     def is_counted(self, paid_id: str) -> bool:
         """Check whether a capture is already in the balance.
@@ -380,7 +371,7 @@ class Payment(Aggregate):
         self.customer_fee += customer_fee
         self.unconfirmed = None
         self._record(
-            PaymentReceived(
+            payment_events.PaymentReceived(
                 **self._event_fields(at),
                 amount=money.amount,
                 currency=money.currency,
@@ -447,7 +438,7 @@ class Payment(Aggregate):
         fields = self._event_fields(at)
         fields["order_id"] = first or self.order_id
         self._record(
-            PaymentRefunded(
+            payment_events.PaymentRefunded(
                 **fields,
                 amount=amount,
                 currency=self.balance.currency,
@@ -466,7 +457,7 @@ class Payment(Aggregate):
         self._withdraw(*self.balance.reverse(), actor=actor)
         self.paid_ids, self.refund_asked, self.customer_fee = (), self.balance.refunded, 0
         self._record(
-            PaymentReversed(
+            payment_events.PaymentReversed(
                 **self._event_fields(at), amount=taken, currency=self.balance.currency, actor=actor
             )
         )
@@ -474,7 +465,7 @@ class Payment(Aggregate):
     def dispute(self, *, at: datetime) -> None:
         """Record a dispute by the customer's bank. Raises `IllegalPaymentTransition`."""
         self._transition_to(PaymentStatus.DISPUTED, at)
-        self._record(PaymentDisputed(**self._event_fields(at)))
+        self._record(payment_events.PaymentDisputed(**self._event_fields(at)))
 
     def keep_disputed(self, *, at: datetime) -> None:
         """End a dispute in the shop's favour. Raises `IllegalPaymentTransition`."""
@@ -527,7 +518,7 @@ class Payment(Aggregate):
         self.balance, postings = self.balance.apply(amount)
         self._post(postings, actor=actor, order_id=order_id)
         self._record(
-            PaymentApplied(
+            payment_events.PaymentApplied(
                 **self._event_fields(at),
                 applied_to=order_id,
                 amount=amount,

@@ -1,9 +1,10 @@
 """Task routing: the handler of each task kind, and its clean-up when the task is given up."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from datetime import timedelta
-from typing import Final, TypeAlias
+from typing import Any, Final, Protocol, TypeAlias
 
+from commerce_agent.application import tasks
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
 from commerce_agent.application.ports.webhooks import EventFanOut
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
@@ -27,33 +28,10 @@ from commerce_agent.application.services.shipments.status_sync import ShipmentSy
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.turn_service import TurnService
 from commerce_agent.application.services.webhooks import CallbackService
-from commerce_agent.application.tasks import (
-    BROADCAST_TASK,
-    CHECK_TASK,
-    CLOCK_TASK,
-    DISPATCH_ALERTS_TASK,
-    DUE_FOLLOW_UP_TASK,
-    EMAIL_TASK,
-    EMBED_TASK,
-    EXPIRE_TASK,
-    FOLLOW_UP_TASK,
-    INSTRUCTIONS_TASK,
-    MEDIA_TASK,
-    NOTIFICATION_TASK,
-    READ_TASK,
-    RECONCILE_TASK,
-    REMOVAL_TASK,
-    REPAIR_TASK,
-    SEND_ALERT_TASK,
-    SHIPMENT_TASK,
-    TICKET_TASK,
-    TRANSCRIPTION_TASK,
-    TURN_TASK,
-)
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from shared.jobs import CALLBACK, DISPATCH_EVENTS
-from shared.messaging.port import Claim, GiveUp, Handle, Route
+from shared.messaging.port import Claim, Handle, Route
 from shared.persistence.unit_of_work import Transaction
 
 INBOX_TASK: Final = "inbox.waha"
@@ -67,7 +45,13 @@ _READ_DEADLINE: Final = timedelta(minutes=20)
 
 Join: TypeAlias = Callable[[Transaction], UnitOfWork]
 """Opens a unit of work inside a transaction that the caller commits."""
-_GiveUp: TypeAlias = Callable[[UnitOfWork, Claim, str], Awaitable[None]]
+
+
+class _Handler(Protocol):
+    @property
+    def handle(self) -> Handle: ...
+
+    async def give_up(self, uow: UnitOfWork, claim: Claim, code: str, /) -> None: ...
 
 
 def task_routes(
@@ -96,98 +80,62 @@ def task_routes(
     """Build the commerce agent's routes, by task kind."""
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
     due_follow_ups = FollowUpDispatcher(notices.uow, notices.announcements)
-    return {
-        **dict.fromkeys(
-            (INBOX_TASK, CLOUD_INBOX_TASK),
-            Route(handle=messages.handle, give_up=_joined(join, messages.give_up)),
-        ),
-        MEDIA_TASK: Route(
-            handle=files.handle, give_up=_joined(join, files.give_up), deadline=_FILE_DEADLINE
-        ),
-        REMOVAL_TASK: Route(handle=files.remove),
-        TURN_TASK: Route(
-            handle=turns.handle,
-            give_up=_joined(join, turns.give_up),
-            deadline=turn_deadline + _TURN_MARGIN,
-        ),
-        REPAIR_TASK: Route(handle=repair.handle),
-        EXPIRE_TASK: Route(handle=holds.handle, give_up=_joined(join, holds.give_up)),
-        CHECK_TASK: Route(handle=payments.handle, give_up=_joined(join, payments.give_up)),
-        **(
-            {
-                INSTRUCTIONS_TASK: Route(
-                    handle=instructions.handle, give_up=_joined(join, instructions.give_up)
-                )
-            }
-            if instructions
-            else {}
-        ),
-        RECONCILE_TASK: Route(handle=reconciliation.handle),
-        **{
-            f"inbox.{provider}": Route(
-                handle=payment_news.handle, give_up=_joined(join, payment_news.give_up)
-            )
-            for provider in PaymentProvider
-        },
-        TICKET_TASK: Route(handle=tickets.handle),
-        CLOCK_TASK: Route(handle=inbox.handle),
-        NOTIFICATION_TASK: Route(handle=notices.handle),
-        FOLLOW_UP_TASK: Route(handle=follow_up.handle),
-        DUE_FOLLOW_UP_TASK: Route(
-            handle=due_follow_ups.handle, give_up=_joined(join, due_follow_ups.give_up)
-        ),
+    routes = {
+        **dict.fromkeys((INBOX_TASK, CLOUD_INBOX_TASK), _route(messages, join)),
+        tasks.MEDIA_TASK: _route(files, join, deadline=_FILE_DEADLINE),
+        tasks.REMOVAL_TASK: Route(handle=files.remove),
+        tasks.TURN_TASK: _route(turns, join, deadline=turn_deadline + _TURN_MARGIN),
+        tasks.REPAIR_TASK: Route(handle=repair.handle),
+        tasks.EXPIRE_TASK: _route(holds, join),
+        tasks.CHECK_TASK: _route(payments, join),
+        tasks.RECONCILE_TASK: Route(handle=reconciliation.handle),
+        **{f"inbox.{provider}": _route(payment_news, join) for provider in PaymentProvider},
+        tasks.TICKET_TASK: Route(handle=tickets.handle),
+        tasks.CLOCK_TASK: Route(handle=inbox.handle),
+        tasks.NOTIFICATION_TASK: Route(handle=notices.handle),
+        tasks.FOLLOW_UP_TASK: Route(handle=follow_up.handle),
+        tasks.DUE_FOLLOW_UP_TASK: _route(due_follow_ups, join),
         DISPATCH_EVENTS: Route(handle=news.handle),
         CALLBACK: Route(handle=callbacks.handle, give_up=callbacks.desk.give_up),
-        **(
-            {
-                READ_TASK: Route(
-                    handle=documents.handle,
-                    give_up=_joined(join, documents.give_up),
-                    deadline=_READ_DEADLINE,
-                    is_background=True,
-                )
-            }
-            if documents
-            else {}
-        ),
-        **({EMBED_TASK: Route(handle=embeddings.handle)} if embeddings else {}),
-        **(
-            {
-                TRANSCRIPTION_TASK: Route(
-                    handle=voice.handle,
-                    give_up=_joined(join, voice.give_up),
-                    deadline=_FILE_DEADLINE,
-                )
-            }
-            if voice
-            else {}
-        ),
     }
+    if instructions:
+        routes[tasks.INSTRUCTIONS_TASK] = _route(instructions, join)
+    if documents:
+        routes[tasks.READ_TASK] = _route(
+            documents, join, deadline=_READ_DEADLINE, is_background=True
+        )
+    if embeddings:
+        routes[tasks.EMBED_TASK] = Route(handle=embeddings.handle)
+    if voice:
+        routes[tasks.TRANSCRIPTION_TASK] = _route(voice, join, deadline=_FILE_DEADLINE)
+    return routes
 
 
 def staff_routes(*, dispatch: Handle, alert: Handle, email: Handle) -> dict[str, Route]:
     """Build the routes of the tasks that reach a shop's members."""
     return {
-        DISPATCH_ALERTS_TASK: Route(handle=dispatch),
-        SEND_ALERT_TASK: Route(handle=alert),
-        EMAIL_TASK: Route(handle=email),
+        tasks.DISPATCH_ALERTS_TASK: Route(handle=dispatch),
+        tasks.SEND_ALERT_TASK: Route(handle=alert),
+        tasks.EMAIL_TASK: Route(handle=email),
     }
 
 
 def broadcast_routes(runner: BroadcastRunner, join: Join) -> dict[str, Route]:
     """Build the route of the task that advances a broadcast."""
-    return {BROADCAST_TASK: Route(handle=runner.handle, give_up=_joined(join, runner.give_up))}
+    return {tasks.BROADCAST_TASK: _route(runner, join)}
 
 
 def shipment_routes(sync: ShipmentSync, join: Join) -> dict[str, Route]:
     """Build the route of the task that books, cancels and checks a shipment."""
-    return {SHIPMENT_TASK: Route(handle=sync.handle, give_up=_joined(join, sync.give_up))}
+    return {tasks.SHIPMENT_TASK: _route(sync, join)}
 
 
-def _joined(join: Join, step: _GiveUp) -> GiveUp:
+def _route(handler: _Handler, join: Join, **options: Any) -> Route:
+    """Build a route whose clean-up joins the transaction that gives the task up."""
+
     async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
         uow = join(tx)
-        await step(uow, claim, code)
+        await handler.give_up(uow, claim, code)
         await uow.flush()
 
-    return give_up
+    return Route(handle=handler.handle, give_up=give_up, **options)

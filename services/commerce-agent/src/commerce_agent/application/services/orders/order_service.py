@@ -8,20 +8,11 @@ from typing import Final
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
 from commerce_agent.application.services.delivery import require_current_delivery
+from commerce_agent.application.services.orders import items
 from commerce_agent.application.services.orders.changes import (
     OrderChanges,
     PaymentStillOpen,
     find_basket,
-)
-from commerce_agent.application.services.orders.items import (
-    FilledBasket,
-    OrderItem,
-    add_to,
-    fill_from_cart,
-    fill_from_order,
-    max_units,
-    price_basket,
-    reprice,
 )
 from commerce_agent.application.services.orders.recaps import require_current_terms, show_order
 from commerce_agent.application.services.orders.transitions import (
@@ -108,7 +99,7 @@ class OrderService:
         self,
         tenant_id: TenantId,
         customer_id: CustomerId,
-        lines: Sequence[OrderItem | tuple[ProductId, VariantId, int]],
+        lines: Sequence[items.OrderItem | tuple[ProductId, VariantId, int]],
         *,
         effect: Effect[Order] | None = None,
     ) -> Order:
@@ -116,7 +107,7 @@ class OrderService:
         async with self.uow(tenant_id, effect) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
             for each in lines:
-                await add_to(uow, order, _as_item(each))
+                await items.add_to(uow, order, _as_item(each))
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -126,15 +117,15 @@ class OrderService:
         customer_id: CustomerId,
         source: Cart | Order,
         *,
-        effect: Effect[FilledBasket] | None = None,
-    ) -> FilledBasket:
+        effect: Effect[items.FilledBasket] | None = None,
+    ) -> items.FilledBasket:
         """Fill the basket from a catalogue cart or an earlier order, and report what is missing."""
         async with self.uow(tenant_id, effect) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
             if isinstance(source, Cart):
-                filled = await fill_from_cart(uow, order, source)
+                filled = await items.fill_from_cart(uow, order, source)
             else:
-                filled = await fill_from_order(uow, order, source.lines)
+                filled = await items.fill_from_order(uow, order, source.lines)
             await uow.commit(journal_step_for(effect, filled))
         return filled
 
@@ -156,7 +147,7 @@ class OrderService:
             OrderNotOpen, NotForSale, BadQuantity, BadOrder, CurrencyMismatch: as `Order.add`.
             UnknownOption, OptionRequired, TooManyOptions: the options do not fit the product.
         """
-        item = OrderItem(
+        item = items.OrderItem(
             product_id=product_id,
             variant_id=variant_id,
             quantity=quantity,
@@ -165,7 +156,7 @@ class OrderService:
         )
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            await add_to(uow, order, item)
+            await items.add_to(uow, order, item)
             await uow.commit()
         return order
 
@@ -194,14 +185,14 @@ class OrderService:
             if product_id in (None, line.product_id):
                 options = requests_for(line.options) if options is None else options
                 note = line.note if note is None else note
-            item = OrderItem(
+            item = items.OrderItem(
                 product_id=product_id or line.product_id,
                 variant_id=by or line.variant_id,
                 quantity=quantity,
                 options=options or (),
                 note=note or "",
             )
-            await add_to(uow, order, item)
+            await items.add_to(uow, order, item)
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -225,9 +216,9 @@ class OrderService:
             if quantity == 0:
                 order.remove(variant_id, at=await uow.now())
             else:
-                limit = await max_units(uow, order, order.line(variant_id).product_id)
+                limit = await items.max_units(uow, order, order.line(variant_id).product_id)
                 order.set_quantity(variant_id, quantity, most=limit, at=await uow.now())
-            await price_basket(uow, order)
+            await items.price_basket(uow, order)
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -291,7 +282,7 @@ class OrderService:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()
-            changes = await reprice(uow, order, at=at)
+            changes = await items.reprice(uow, order, at=at)
             wanted = order.payment_method
             recap = await show_order(uow, order, at=at)
             payment = await payment_offer(uow, order, wanted)
@@ -364,7 +355,7 @@ class OrderService:
             order = await uow.orders.get(order_id)
             at = await uow.now()
             if order.is_open:  # a price change invalidates the recap
-                await reprice(uow, order, at=at)
+                await items.reprice(uow, order, at=at)
                 await require_current_terms(uow, order, at=at)
             if order.is_open and order.is_test:  # they may have written to a real number since
                 order.is_test = await uow.conversations.is_test_customer(order.customer_id)
@@ -498,8 +489,8 @@ class OrderService:
         return order
 
 
-def _as_item(line: OrderItem | tuple[ProductId, VariantId, int]) -> OrderItem:
-    if isinstance(line, OrderItem):
+def _as_item(line: items.OrderItem | tuple[ProductId, VariantId, int]) -> items.OrderItem:
+    if isinstance(line, items.OrderItem):
         return line
     product_id, variant_id, quantity = line
-    return OrderItem(product_id=product_id, variant_id=variant_id, quantity=quantity)
+    return items.OrderItem(product_id=product_id, variant_id=variant_id, quantity=quantity)

@@ -7,18 +7,8 @@ from typing import Any
 from uuid import UUID
 
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
+from commerce_agent.domain.value_objects import pricing
 from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
-from commerce_agent.domain.value_objects.pricing import (
-    Adjustments,
-    AppliedVoucher,
-    Discount,
-    Percent,
-    Refund,
-    Refunds,
-    Share,
-    StaffDiscount,
-    StaffShippingFee,
-)
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
 from shared.kernel.money import Money
@@ -38,7 +28,7 @@ def to_charges(rows: Iterable[Mapping[str, Any]], currency: str) -> tuple[Charge
     )
 
 
-def discount_row(discount: Discount) -> Row:
+def discount_row(discount: pricing.Discount) -> Row:
     return {
         "basis_points": discount.percent_off.basis_points if discount.percent_off else None,
         "amount_off": discount.amount_off,
@@ -49,9 +39,9 @@ def discount_row(discount: Discount) -> Row:
     }
 
 
-def to_discount(row: Mapping[str, Any]) -> Discount:
-    return Discount(
-        percent_off=Percent(row["basis_points"]) if row["basis_points"] else None,
+def to_discount(row: Mapping[str, Any]) -> pricing.Discount:
+    return pricing.Discount(
+        percent_off=pricing.Percent(row["basis_points"]) if row["basis_points"] else None,
         amount_off=row["amount_off"],
         free_shipping=row["free_shipping"],
         max_discount=row["max_discount"],
@@ -60,7 +50,7 @@ def to_discount(row: Mapping[str, Any]) -> Discount:
     )
 
 
-def adjustments_row(adjustments: Adjustments) -> Row:
+def adjustments_row(adjustments: pricing.Adjustments) -> Row:
     row: Row = {}
     if voucher := adjustments.voucher:
         row["voucher"] = {"id": str(voucher.id), "code": voucher.code}
@@ -81,18 +71,18 @@ def adjustments_row(adjustments: Adjustments) -> Row:
     return row
 
 
-def to_adjustments(row: Mapping[str, Any]) -> Adjustments:
+def to_adjustments(row: Mapping[str, Any]) -> pricing.Adjustments:
     voucher, given, fee = row.get("voucher"), row.get("discount"), row.get("shipping_fee")
-    return Adjustments(
+    return pricing.Adjustments(
         voucher=voucher
-        and AppliedVoucher(
+        and pricing.AppliedVoucher(
             id=VoucherId(UUID(voucher["id"])), code=voucher["code"], discount=to_discount(voucher)
         ),
         discount=given
-        and StaffDiscount(
+        and pricing.StaffDiscount(
             discount=to_discount(given), reason=given["reason"], actor=given["actor"]
         ),
-        shipping_fee=fee and StaffShippingFee(**fee),
+        shipping_fee=fee and pricing.StaffShippingFee(**fee),
         lapsed_code=row.get("lapsed_code", ""),
         deposit=to_deposit(row.get("deposit")),
         carried=row.get("carried", 0),
@@ -100,7 +90,7 @@ def to_adjustments(row: Mapping[str, Any]) -> Adjustments:
     )
 
 
-def refunds_row(refunds: Refunds) -> Row:
+def refunds_row(refunds: pricing.Refunds) -> Row:
     done = [
         {"at": each.at.isoformat(), "shares": [asdict(share) for share in each.shares]}
         | ({"is_exchange": True} if each.is_exchange else {})
@@ -111,18 +101,18 @@ def refunds_row(refunds: Refunds) -> Row:
     return {name: value for name, value in row.items() if value} | restock
 
 
-def to_refunds(row: Mapping[str, Any]) -> Refunds:
+def to_refunds(row: Mapping[str, Any]) -> pricing.Refunds:
     done = (
-        Refund(
-            tuple(Share(**share) for share in each["shares"]),
+        pricing.Refund(
+            tuple(pricing.Share(**share) for share in each["shares"]),
             datetime.fromisoformat(each["at"]),
             each.get("is_exchange", False),
         )
         for each in row.get("done", ())
     )
-    return Refunds(
+    return pricing.Refunds(
         done=tuple(done),
         asked=row.get("asked", {}),
-        owed=tuple(Share(**share) for share in row.get("owed", ())),
+        owed=tuple(pricing.Share(**share) for share in row.get("owed", ())),
         restock=row.get("restock"),
     )
