@@ -31,12 +31,12 @@ from commerce_agent.domain.services.delivery.couriers import CollectionMethod, R
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import (
     belongs_to,
@@ -149,11 +149,8 @@ _SHIPMENTS = AggregateMapping(
 )
 
 
-class SqlShipmentQueries:
+class SqlShipmentQueries(SqlQueries):
     """Reads a tenant's shipments. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def list(
         self,

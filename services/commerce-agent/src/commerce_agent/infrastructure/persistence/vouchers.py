@@ -40,6 +40,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, Voucher
 from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
@@ -47,7 +48,6 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import discount_row, to_discount
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 from shared.persistence.unit_of_work import Transaction
@@ -176,17 +176,13 @@ _VOUCHERS = AggregateMapping(
 )
 
 
-class SqlVoucherQueries:
+class SqlVoucherQueries(SqlQueries):
     """Reads a tenant's vouchers. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId, voucher_id: VoucherId) -> VoucherOverview:
         """Raises `VoucherNotFound`."""
         query = _overviews(tenant_id).where(vouchers.c.id == voucher_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(query)).mappings().first()
+        row = (await self._execute(tenant_id, query)).mappings().first()
         if row is None:
             raise VoucherNotFound
         return _to_overview(row)

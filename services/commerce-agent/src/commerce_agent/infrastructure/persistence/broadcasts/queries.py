@@ -18,6 +18,7 @@ from commerce_agent.application.queries.page import Page, Paging
 from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastNotFound
 from commerce_agent.domain.value_objects.ids import BroadcastId
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.broadcasts.recipients import (
     HAS_CONSENT,
     IS_PAID,
@@ -30,7 +31,6 @@ from commerce_agent.infrastructure.persistence.broadcasts.repository import to_b
 from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcasts
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
@@ -97,11 +97,8 @@ _SUBSCRIBERS: Final = text(
 )
 
 
-class SqlBroadcastQueries:
+class SqlBroadcastQueries(SqlQueries):
     """Reads a tenant's broadcasts. Each statement is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId, broadcast_id: BroadcastId) -> Broadcast:
         """Raises `BroadcastNotFound`."""

@@ -12,6 +12,7 @@ from commerce_agent.application.queries.page import Page, Paging
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.domain.entities.catalogue.errors import ProductNotFound
 from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.catalogue.deposits import to_deposit
 from commerce_agent.infrastructure.persistence.catalogue.options import to_option_groups
 from commerce_agent.infrastructure.persistence.catalogue.repository import PRODUCT_COLUMNS
@@ -19,16 +20,12 @@ from commerce_agent.infrastructure.persistence.catalogue.values import to_axes, 
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 
-class SqlProductQueries:
+class SqlProductQueries(SqlQueries):
     """SQL implementation of `ProductQueries`. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId, product_id: ProductId) -> ProductRow:
         found = await self.get_many(tenant_id, [product_id])

@@ -10,12 +10,12 @@ from commerce_agent.application.queries.stock_queries import StockLevel, StockMo
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.catalogue.stock import AVAILABLE, IS_LOW
 from commerce_agent.infrastructure.persistence.orders.tables import orders, stock_movements
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
@@ -46,11 +46,8 @@ _MOVEMENTS = select(
 ).join_from(variants, stock_movements)
 
 
-class SqlStockQueries:
+class SqlStockQueries(SqlQueries):
     """SQL implementation of `StockQueries`. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def levels(
         self,

@@ -7,8 +7,8 @@ from uuid import UUID
 from sqlalchemy import text
 
 from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 # EXISTS could become a join over all variants; a scalar subquery stays one probe for each product.
@@ -37,11 +37,8 @@ IN_INDEX_ORDER: Final = text(
 _LAST_ID: Final = UUID(int=2**128 - 1)
 
 
-class SqlStorefrontQueries:
+class SqlStorefrontQueries(SqlQueries):
     """SQL implementation of `StorefrontQueries`. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def newest(
         self, tenant_id: TenantId, *, category: str, before: ProductId | None, limit: int

@@ -9,8 +9,8 @@ from commerce_agent.application.queries.channel_queries import ChannelRow, Chann
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.channels.channel import ChannelNotFound
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from shared.kernel.ids import ChannelId, TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import channels
 from shared.persistence.unit_of_work import Transaction
@@ -27,16 +27,12 @@ _TRAFFIC = text(
 )
 
 
-class SqlChannelQueries:
+class SqlChannelQueries(SqlQueries):
     """SQL implementation of `ChannelQueries`. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelRow:
         query = select(channels).filter_by(tenant_id=tenant_id, id=channel_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(query)).mappings().first()
+        row = (await self._execute(tenant_id, query)).mappings().first()
         if row is None:
             raise ChannelNotFound
         return _to_row(row)

@@ -16,6 +16,7 @@ from commerce_agent.application.queries.conversation_queries import (
 from commerce_agent.domain.entities.note import Note, NoteNotFound
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
@@ -39,11 +40,11 @@ _COUNT = """(SELECT count(*) FROM (
     WHERE tenant_id = :tenant AND {which} LIMIT {most}) AS capped)"""
 
 
-class SqlInboxQueries:
+class SqlInboxQueries(SqlQueries):
     """Counts the conversations that the viewer may see, each count up to `MAX_COUNT`."""
 
     def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
-        self._database = database
+        super().__init__(database)
         self._visibility = visibility
 
     async def needs_person(self, tenant_id: TenantId) -> int:
@@ -94,8 +95,7 @@ class SqlInboxQueries:
             values |= filter_values
             counts.append(_COUNT.format(which=condition + found, most=MAX_COUNT))
         statement = self._visibility.query(f"SELECT {', '.join(counts)}").add_cte(*ctes)
-        async with Transaction(self._database, tenant_id) as tx:
-            return list((await tx.connection.execute(statement, values)).one())
+        return list((await self._execute(tenant_id, statement, values)).one())
 
 
 class SqlParticipants(TenantStore):

@@ -7,8 +7,8 @@ from sqlalchemy import text
 from commerce_agent.application.ports.inbound import SharedLocation
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.value_objects.delivery import BadLocation, Location
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from shared.kernel.ids import ConversationId, TenantId
-from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 _LATEST: Final = text(
@@ -23,11 +23,8 @@ _LATEST: Final = text(
 )
 
 
-class SqlLocationFinder:
+class SqlLocationFinder(SqlQueries):
     """SQL implementation of `LocationFinder`."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def latest(
         self, tenant_id: TenantId, conversation_id: ConversationId

@@ -33,6 +33,7 @@ from commerce_agent.domain.value_objects.ids import LabelId, ReplyId, UserId
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import filter_condition
 from commerce_agent.infrastructure.persistence.conversations.inbox import to_note
@@ -168,25 +169,24 @@ _STEPS = text(
 FIRST_PAGE = {"at": datetime(9999, 1, 1, tzinfo=UTC), "id": UUID(int=2**128 - 1)}
 
 
-class SqlConversationQueries:
+class SqlConversationQueries(SqlQueries):
     """SQL implementation of `ConversationQueries`, limited by a visibility filter."""
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
-        self._database = database
+        super().__init__(database)
         self._visibility = seen
         self._one = seen.query(_ONE)
 
     async def get(self, tenant_id: TenantId, conversation_id: ConversationId) -> ConversationRow:
-        async with Transaction(self._database, tenant_id) as tx:
-            row = (
-                (
-                    await tx.connection.execute(
-                        self._one, {"tenant": tenant_id, "conversation": conversation_id}
-                    )
+        row = (
+            (
+                await self._execute(
+                    tenant_id, self._one, {"tenant": tenant_id, "conversation": conversation_id}
                 )
-                .mappings()
-                .one_or_none()
             )
+            .mappings()
+            .one_or_none()
+        )
         if row is None:
             raise ConversationNotFound
         return _conversation(row)
@@ -202,8 +202,7 @@ class SqlConversationQueries:
         paging = Paging(limit, cursor, at=parse_timestamp, id=UUID)
         statement, wanted = list_statement(which, self._visibility)
         values = {"tenant": tenant_id, **wanted, **_page_values(paging)}
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(statement, values)).mappings().all()
+        rows = (await self._execute(tenant_id, statement, values)).mappings().all()
         found = [_conversation(row) for row in rows]
         return paging.page(found, lambda row: [(row.last_message_at or _EPOCH).isoformat(), row.id])
 
@@ -218,8 +217,7 @@ class SqlConversationQueries:
         paging = Paging(limit, cursor, at=parse_timestamp, id=UUID)
         values = {"tenant": tenant_id, "conversation": conversation_id, **_page_values(paging)}
         await self.get(tenant_id, conversation_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(_MESSAGES, values)).mappings().all()
+        rows = (await self._execute(tenant_id, _MESSAGES, values)).mappings().all()
         page = paging.page(rows, lambda row: [row["place"].isoformat(), row["id"]])
         return page.map(lambda row: from_row(MessageRow, row))
 
@@ -234,8 +232,7 @@ class SqlConversationQueries:
         paging = Paging(limit, cursor, id=UUID)
         values = {"tenant": tenant_id, "conversation": str(conversation_id), **_page_values(paging)}
         await self.get(tenant_id, conversation_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(_ACTIVITY, values)).all()
+        rows = (await self._execute(tenant_id, _ACTIVITY, values)).all()
         found = [
             ActivityRow(id=row.id, name=row.name, body=row.body, at=row.occurred_at) for row in rows
         ]
@@ -260,8 +257,7 @@ class SqlConversationQueries:
     ) -> Sequence[ParticipantRow]:
         await self.get(tenant_id, conversation_id)
         params = {"tenant": tenant_id, "conversation": conversation_id}
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(_PARTICIPANTS, params)).all()
+        rows = (await self._execute(tenant_id, _PARTICIPANTS, params)).all()
         return [ParticipantRow(**row._mapping) for row in rows]
 
     async def draft(
@@ -271,8 +267,7 @@ class SqlConversationQueries:
         query = select(drafts.c.body, drafts.c.updated_at).filter_by(
             tenant_id=tenant_id, conversation_id=conversation_id, member_id=member_id
         )
-        async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(query)).one_or_none()
+        row = (await self._execute(tenant_id, query)).one_or_none()
         return None if row is None else DraftRow(text=row.body, updated_at=row.updated_at)
 
     async def get_turn(self, tenant_id: TenantId, reply_id: ReplyId) -> TurnRow:

@@ -28,6 +28,7 @@ from commerce_agent.domain.value_objects.customers.phone import phone_search_dig
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
 from commerce_agent.infrastructure.persistence.customers.repository import (
@@ -38,7 +39,6 @@ from commerce_agent.infrastructure.persistence.tables import customers
 from commerce_agent.infrastructure.persistence.tenants.repository import to_selling
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
@@ -46,11 +46,8 @@ from shared.persistence.unit_of_work import Transaction
 _IS_REAL = literal_column(not_test_customer("customers", "id"), Boolean)
 
 
-class SqlCustomerQueries:
+class SqlCustomerQueries(SqlQueries):
     """SQL implementation of `CustomerQueries`. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId, customer_id: CustomerId) -> CustomerRow:
         found = await self._select(tenant_id, customers.c.id == customer_id)
@@ -86,8 +83,7 @@ class SqlCustomerQueries:
     async def _select(
         self, tenant_id: TenantId, where: ColumnElement[bool]
     ) -> Sequence[CustomerRow]:
-        async with Transaction(self._database, tenant_id) as tx:
-            found = await tx.connection.execute(_query(tenant_id, where))
+        found = await self._execute(tenant_id, _query(tenant_id, where))
         return _to_rows(found.mappings().all())
 
 
@@ -161,11 +157,8 @@ _TIMELINE = """
 """
 
 
-class SqlCustomerTimeline:
+class SqlCustomerTimeline(SqlQueries):
     """Reads everything that happened with one customer."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def list(
         self,
@@ -182,8 +175,7 @@ class SqlCustomerTimeline:
         position = {"at": None, "id": None, **paging.after, "limit": paging.fetch_limit}
         query = VisibilityFilter.by(viewer).query(_TIMELINE).add_cte(_CUSTOMER_ORDERS)
         values = {"tenant": tenant_id, "customer": customer_id, "kinds": sorted(kinds)}
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(query, {**values, **position})
+        rows = await self._execute(tenant_id, query, {**values, **position})
         return paging.page([_to_entry(row) for row in rows], lambda entry: [entry.at, entry.id])
 
 

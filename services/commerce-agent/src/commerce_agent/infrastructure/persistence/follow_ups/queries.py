@@ -12,11 +12,11 @@ from commerce_agent.application.queries.page import Page, Paging, parse_timestam
 from commerce_agent.domain.entities.follow_up import FollowUpNotFound
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.follow_ups.tables import IS_OPEN
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
-from shared.persistence.unit_of_work import Transaction
 
 _SELECT: Final = """
     SELECT f.id, f.conversation_id, f.kind, f.text, f.author, f.is_unconditional, f.order_id,
@@ -49,11 +49,11 @@ _CONDITIONS: Final = {
 """The condition that each parameter adds."""
 
 
-class SqlFollowUpQueries:
+class SqlFollowUpQueries(SqlQueries):
     """Reads the follow-ups of the conversations that the caller may see."""
 
     def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
-        self._database = database
+        super().__init__(database)
         self._visibility = visibility
 
     async def get(self, tenant_id: TenantId, follow_up_id: FollowUpId) -> FollowUpRow:
@@ -86,8 +86,7 @@ class SqlFollowUpQueries:
         given = {name: value for name, value in values.items() if value is not None}
         conditions = [_CONDITIONS[name] for name in given if name in _CONDITIONS]
         statement = self._visibility.query(_SELECT.format(which=" AND ".join(conditions) or "true"))
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(statement, given | {"tenant": tenant_id})
+        rows = await self._execute(tenant_id, statement, given | {"tenant": tenant_id})
         return tuple(_to_row(dict(row)) for row in rows.mappings())
 
 

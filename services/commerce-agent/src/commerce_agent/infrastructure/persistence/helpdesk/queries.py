@@ -11,6 +11,7 @@ from commerce_agent.domain.entities.label import AppliedBy, Label, LabelNotFound
 from commerce_agent.domain.entities.quick_reply import QuickReply, QuickReplyNotFound
 from commerce_agent.domain.value_objects.ids import LabelId, QuickReplyId
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import to_label
 from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import to_quick_reply
@@ -36,18 +37,17 @@ _APPLIED_LABELS = """
 """
 
 
-class SqlHelpdeskQueries:
+class SqlHelpdeskQueries(SqlQueries):
     """Reads labels and quick replies. Hidden conversations are not found or counted."""
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
-        self._database = database
+        super().__init__(database)
         self._visibility = seen
 
     async def label(self, tenant_id: TenantId, label_id: LabelId) -> Label:
         """Raises `LabelNotFound`."""
         query = select(labels).where(labels.c.tenant_id == tenant_id, labels.c.id == label_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(query)).mappings().one_or_none()
+        row = (await self._execute(tenant_id, query)).mappings().one_or_none()
         if row is None:
             raise LabelNotFound
         return to_label(row)
@@ -70,8 +70,7 @@ class SqlHelpdeskQueries:
             .where(labels.c.tenant_id == tenant_id)
             .order_by(labels.c.name)
         )
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(query)).mappings().all()
+        rows = (await self._execute(tenant_id, query)).mappings().all()
         return [(to_label(row), row["conversations"]) for row in rows]
 
     async def labels_on(
@@ -79,10 +78,9 @@ class SqlHelpdeskQueries:
     ) -> builtins.list[AppliedLabelRow]:
         """List a conversation's labels by name. Raises `ConversationNotFound`."""
         params = {"tenant": tenant_id, "conversation": conversation_id}
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = (
-                await tx.connection.execute(self._visibility.query(_APPLIED_LABELS), params)
-            ).all()
+        rows = (
+            await self._execute(tenant_id, self._visibility.query(_APPLIED_LABELS), params)
+        ).all()
         if not rows:
             raise ConversationNotFound
         return [
@@ -94,8 +92,7 @@ class SqlHelpdeskQueries:
     async def quick_reply(self, tenant_id: TenantId, reply_id: QuickReplyId) -> QuickReply:
         """Raises `QuickReplyNotFound`."""
         query = select(quick_replies).filter_by(tenant_id=tenant_id, id=reply_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(query)).mappings().one_or_none()
+        row = (await self._execute(tenant_id, query)).mappings().one_or_none()
         if row is None:
             raise QuickReplyNotFound
         return to_quick_reply(row)

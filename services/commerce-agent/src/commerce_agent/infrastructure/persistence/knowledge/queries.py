@@ -16,6 +16,7 @@ from commerce_agent.domain.entities.knowledge import (
 from commerce_agent.domain.services.knowledge.personal_details import find_personal_details
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.knowledge.repository import (
     STAFF_REPLIES,
     SqlKnowledgeRepository,
@@ -25,7 +26,6 @@ from commerce_agent.infrastructure.persistence.knowledge.tables import (
     knowledge_questions,
 )
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
@@ -46,11 +46,8 @@ _QUESTIONS: Final = text(
 _LAST_ID: Final = UUID(int=2**128 - 1)
 
 
-class SqlKnowledgeQueries:
+class SqlKnowledgeQueries(SqlQueries):
     """Reads a shop's knowledge entries and unanswered questions."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def entries(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
@@ -76,16 +73,14 @@ class SqlKnowledgeQueries:
         paging = Paging(limit, cursor or None, question=UUID)
         before = paging.after.get("question", _LAST_ID)
         values = {"tenant": tenant_id, "before": before, "limit": paging.fetch_limit}
-        async with Transaction(self._database, tenant_id) as tx:
-            found = await tx.connection.execute(_QUESTIONS, values)
+        found = await self._execute(tenant_id, _QUESTIONS, values)
         return paging.page([_question_row(**row) for row in found.mappings()], lambda row: [row.id])
 
     async def count_questions(self, tenant_id: TenantId) -> int:
         """Count the unanswered questions, each topic once."""
         asked = knowledge_questions.c
         query = select(func.count(asked.topic.distinct())).where(asked.tenant_id == tenant_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            return (await tx.connection.execute(query)).scalar_one()
+        return (await self._execute(tenant_id, query)).scalar_one()
 
 
 def _entry_row(row: RowMapping) -> EntryRow:

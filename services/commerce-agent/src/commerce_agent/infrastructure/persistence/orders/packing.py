@@ -17,12 +17,12 @@ from commerce_agent.domain.value_objects.order_status import (
     OrderStatus,
 )
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH, overview_page
 from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.shipments import shipments
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 
@@ -36,11 +36,8 @@ _IS_PICK_UP = orders.c.delivery["method"].astext == DeliveryMethod.PICK_UP.value
 _AGREED_TIME = cast(orders.c.delivery["scheduled_for"].astext, DateTime(timezone=True))
 
 
-class SqlPackingQueries:
+class SqlPackingQueries(SqlQueries):
     """SQL implementation of `PackingQueries`. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def list(
         self, tenant_id: TenantId, group: PackingGroup, *, limit: int, cursor: str | None = None
@@ -59,8 +56,7 @@ class SqlPackingQueries:
                 for each in capped
             )
         )
-        async with Transaction(self._database, tenant_id) as tx:
-            return dict(zip(PackingGroup, (await tx.connection.execute(query)).one(), strict=True))
+        return dict(zip(PackingGroup, (await self._execute(tenant_id, query)).one(), strict=True))
 
     async def find_by_numbers(
         self, tenant_id: TenantId, numbers: Collection[str], waybills: Collection[str]
@@ -69,8 +65,7 @@ class SqlPackingQueries:
         query = select(orders.c.id, orders.c.number, orders.c.tracking).where(
             orders.c.tenant_id == tenant_id, orders.c.number.in_(numbers) | waybill.in_(waybills)
         )
-        async with Transaction(self._database, tenant_id) as tx:
-            return [(row[0], row[1], row[2]) for row in await tx.connection.execute(query)]
+        return [(row[0], row[1], row[2]) for row in await self._execute(tenant_id, query)]
 
 
 def _oldest_first(tenant_id: TenantId, group: PackingGroup) -> Select[Any]:

@@ -22,6 +22,7 @@ from commerce_agent.domain.value_objects.customers.phone import phone_search_dig
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.orders.repository import (
     IS_PREPAID,
     ON_CREDIT,
@@ -35,7 +36,6 @@ from commerce_agent.infrastructure.persistence.payments.repository import to_pay
 from commerce_agent.infrastructure.persistence.payments.tables import UNSETTLED, payments
 from commerce_agent.infrastructure.persistence.tables import conversations, customers
 from shared.kernel.ids import ConversationId, TenantId
-from shared.persistence.database import Database
 from shared.persistence.tables import domain_events, tenants
 from shared.persistence.unit_of_work import Transaction
 
@@ -127,11 +127,8 @@ async def _of_customers(
     return orders.c.customer_id.in_(found) if found else false()
 
 
-class SqlOrderQueries:
+class SqlOrderQueries(SqlQueries):
     """SQL implementation of `OrderQueries`. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId, order_id: OrderId) -> Order:
         query = select(orders).filter_by(tenant_id=tenant_id, id=order_id)
@@ -180,11 +177,8 @@ _LATEST_CONVERSATION = (
 )
 
 
-class SqlOrderOverviews:
+class SqlOrderOverviews(SqlQueries):
     """SQL implementation of `OrderOverviews`. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId, order_id: OrderId) -> OrderOverview:
         found = await self.get_many(tenant_id, [order_id])
@@ -225,8 +219,7 @@ class SqlOrderOverviews:
             )
             return select(func.count()).select_from(rows.subquery()).scalar_subquery()
 
-        async with Transaction(self._database, tenant_id) as tx:
-            counts = (await tx.connection.execute(select(*map(capped, statuses)))).one()
+        counts = (await self._execute(tenant_id, select(*map(capped, statuses)))).one()
         return dict(zip(statuses, counts, strict=True))
 
     async def find_replacement(self, order: Order) -> Order | None:
@@ -259,8 +252,7 @@ class SqlOrderOverviews:
             # Within one transaction the money moves first, and the order follows.
             .order_by(events.occurred_at, events.name.startswith("order."), events.id)
         )
-        async with Transaction(self._database, tenant_id) as tx:
-            return [TimelineEntry(**row) for row in (await tx.connection.execute(query)).mappings()]
+        return [TimelineEntry(**row) for row in (await self._execute(tenant_id, query)).mappings()]
 
     async def unsettled_payments(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None

@@ -7,12 +7,12 @@ from commerce_agent.domain.services.payments.deposits import start_of_day
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tables import customers
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
@@ -29,11 +29,8 @@ _DUE = literal_column(
 """`Order.outstanding`."""
 
 
-class SqlReceivableQueries:
+class SqlReceivableQueries(SqlQueries):
     """SQL implementation of `ReceivableQueries`."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def list(
         self,

@@ -18,13 +18,13 @@ from commerce_agent.domain.value_objects.order_status import (
     OrderStatus,
 )
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH, of_test_order
 from commerce_agent.infrastructure.persistence.orders.repository import IS_PREPAID, ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import payment_proofs as proofs
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 _IS_WAITING = text("payment_proofs.status = 'waiting'")
@@ -104,11 +104,8 @@ class SqlPaymentProofStore(TenantStore):
         )
 
 
-class SqlPaymentCheckQueries:
+class SqlPaymentCheckQueries(SqlQueries):
     """Reads the proofs and cash orders that staff check. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def queue(
         self,
@@ -144,8 +141,7 @@ class SqlPaymentCheckQueries:
 
     async def count_to_check(self, tenant_id: TenantId) -> int:
         """Count the orders with a proof that waits for staff. Test orders are left out."""
-        async with Transaction(self._database, tenant_id) as tx:
-            return (await tx.connection.execute(_to_check(tenant_id))).scalar_one()
+        return (await self._execute(tenant_id, _to_check(tenant_id))).scalar_one()
 
     async def counts(self, tenant_id: TenantId) -> UnpaidCounts:
         """Count what waits for staff. Test orders are left out."""

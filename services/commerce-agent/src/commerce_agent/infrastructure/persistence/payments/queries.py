@@ -8,26 +8,22 @@ from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.reconciliations import to_reconciliation
 from commerce_agent.infrastructure.persistence.payments.repository import concerns_order, to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import payments, reconciliations
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 
-class SqlPaymentQueries:
+class SqlPaymentQueries(SqlQueries):
     """Reads a tenant's payments. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId, payment_id: PaymentId) -> Payment:
         """Raises `PaymentNotFound`."""
         query = select(payments).filter_by(tenant_id=tenant_id, id=payment_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(query)).mappings().first()
+        row = (await self._execute(tenant_id, query)).mappings().first()
         if row is None:
             raise PaymentNotFound
         return to_payment(row)

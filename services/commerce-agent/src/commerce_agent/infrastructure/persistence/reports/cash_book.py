@@ -18,6 +18,7 @@ from commerce_agent.application.queries.page import Page, Paging, parse_timestam
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.reports.period import Period
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.reports.order_facts import (
     IS_CORRECTED,
     METHOD,
@@ -25,7 +26,6 @@ from commerce_agent.infrastructure.persistence.reports.order_facts import (
 )
 from commerce_agent.infrastructure.persistence.reports.totals import FORCE_REPLAN
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
@@ -99,11 +99,8 @@ ENTRIES: Final = text(
 )
 
 
-class SqlCashBookQueries:
+class SqlCashBookQueries(SqlQueries):
     """SQL implementation of `CashBookQueries`. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def entries(
         self,

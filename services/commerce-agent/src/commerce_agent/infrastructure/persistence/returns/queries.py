@@ -16,6 +16,7 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.orders.queries import of_test_order
 from commerce_agent.infrastructure.persistence.orders.tables import orders
@@ -23,7 +24,6 @@ from commerce_agent.infrastructure.persistence.returns.repository import to_retu
 from commerce_agent.infrastructure.persistence.returns.tables import returns
 from commerce_agent.infrastructure.persistence.tables import customers
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
@@ -48,16 +48,12 @@ _PHOTO_PATHS = """
 """
 
 
-class SqlReturnQueries:
+class SqlReturnQueries(SqlQueries):
     """SQL implementation of `ReturnQueries`. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId, return_id: ReturnId) -> Return:
         query = select(returns).filter_by(tenant_id=tenant_id, id=return_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(query)).mappings().first()
+        row = (await self._execute(tenant_id, query)).mappings().first()
         if row is None:
             raise ReturnNotFound
         return to_return(row)
@@ -91,13 +87,11 @@ class SqlReturnQueries:
         self, tenant_id: TenantId, return_id: ReturnId, viewer: Viewer | None
     ) -> Mapping[MessageId, str]:
         query = VisibilityFilter.by(viewer).query(_PHOTO_PATHS)
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(query, {"tenant": tenant_id, "id": return_id})
+        rows = await self._execute(tenant_id, query, {"tenant": tenant_id, "id": return_id})
         return {photo_id: path for photo_id, path in rows if path}
 
     async def counts(self, tenant_id: TenantId) -> Mapping[ReturnStatus, int]:
         query = select(returns.c.status, func.count()).filter_by(tenant_id=tenant_id)
         query = query.where(text(f"NOT {of_test_order('returns')}"))
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(query.group_by(returns.c.status))
+        rows = await self._execute(tenant_id, query.group_by(returns.c.status))
         return dict.fromkeys(ReturnStatus, 0) | {ReturnStatus(name): n for name, n in rows}

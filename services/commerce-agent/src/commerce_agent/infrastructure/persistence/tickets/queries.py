@@ -13,6 +13,7 @@ from commerce_agent.domain.entities.ticket_template import TicketTemplate, Ticke
 from commerce_agent.domain.value_objects.ids import BoardId, TicketId, TicketTemplateId
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
 from commerce_agent.infrastructure.persistence.tickets.boards import to_board, to_template
@@ -32,11 +33,11 @@ from shared.persistence.unit_of_work import Transaction
 _IS_REAL = literal_column(not_test_customer("tickets"), Boolean)
 
 
-class SqlTicketQueries:
+class SqlTicketQueries(SqlQueries):
     """Reads tickets, boards and templates. Tickets of hidden conversations are not found."""
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
-        self._database = database
+        super().__init__(database)
         self._is_visible = seen.allows(tickets)
 
     async def get(self, tenant_id: TenantId, ticket_id: TicketId) -> Ticket:
@@ -163,8 +164,7 @@ class SqlTicketQueries:
         return select(tickets).where(tickets.c.tenant_id == tenant_id, self._is_visible, *where)
 
     async def _select(self, tenant_id: TenantId, query: Select[Any]) -> builtins.list[RowMapping]:
-        async with Transaction(self._database, tenant_id) as tx:
-            return list((await tx.connection.execute(query)).mappings())
+        return list((await self._execute(tenant_id, query)).mappings())
 
 
 def _conditions(which: TicketFilter) -> list[ColumnElement[bool]]:

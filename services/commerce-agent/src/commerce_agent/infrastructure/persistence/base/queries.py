@@ -1,0 +1,24 @@
+"""The base class of the queries behind screens and lists."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from sqlalchemy import Executable, Result
+
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+
+
+class SqlQueries:
+    """Reads outside a unit of work, each in a tenant's transaction of its own."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def _execute(
+        self, tenant_id: TenantId, query: Executable, values: Mapping[str, Any] | None = None
+    ) -> Result[*tuple[Any, ...]]:
+        """Run one query. Its rows are buffered, so they can be read after the transaction."""
+        async with Transaction(self._database, tenant_id) as tx:
+            return await tx.connection.execute(query, values)
