@@ -11,7 +11,7 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlQueries:
-    """Reads outside a unit of work, each in a tenant's transaction of its own."""
+    """Base class for reads outside a unit of work. Each opens its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database

@@ -178,15 +178,8 @@ class SqlConversationQueries(SqlQueries):
         self._one = seen.query(_ONE)
 
     async def get(self, tenant_id: TenantId, conversation_id: ConversationId) -> ConversationRow:
-        row = (
-            (
-                await self._execute(
-                    tenant_id, self._one, {"tenant": tenant_id, "conversation": conversation_id}
-                )
-            )
-            .mappings()
-            .one_or_none()
-        )
+        values = {"tenant": tenant_id, "conversation": conversation_id}
+        row = (await self._execute(tenant_id, self._one, values)).mappings().one_or_none()
         if row is None:
             raise ConversationNotFound
         return _conversation(row)

@@ -78,9 +78,8 @@ class SqlHelpdeskQueries(SqlQueries):
     ) -> builtins.list[AppliedLabelRow]:
         """List a conversation's labels by name. Raises `ConversationNotFound`."""
         params = {"tenant": tenant_id, "conversation": conversation_id}
-        rows = (
-            await self._execute(tenant_id, self._visibility.query(_APPLIED_LABELS), params)
-        ).all()
+        query = self._visibility.query(_APPLIED_LABELS)
+        rows = (await self._execute(tenant_id, query, params)).all()
         if not rows:
             raise ConversationNotFound
         return [
