@@ -80,7 +80,8 @@ class SqlKnowledgeQueries(SqlQueries):
         """Count the unanswered questions, each topic once."""
         asked = knowledge_questions.c
         query = select(func.count(asked.topic.distinct())).where(asked.tenant_id == tenant_id)
-        return (await self._execute(tenant_id, query)).scalar_one()
+        count: int = (await self._execute(tenant_id, query)).scalar_one()
+        return count
 
 
 def _entry_row(row: RowMapping) -> EntryRow:

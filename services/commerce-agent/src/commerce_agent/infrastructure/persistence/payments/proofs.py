@@ -141,7 +141,8 @@ class SqlPaymentCheckQueries(SqlQueries):
 
     async def count_to_check(self, tenant_id: TenantId) -> int:
         """Count the orders with a proof that waits for staff. Test orders are left out."""
-        return (await self._execute(tenant_id, _to_check(tenant_id))).scalar_one()
+        count: int = (await self._execute(tenant_id, _to_check(tenant_id))).scalar_one()
+        return count
 
     async def counts(self, tenant_id: TenantId) -> UnpaidCounts:
         """Count what waits for staff. Test orders are left out."""
