@@ -98,10 +98,7 @@ async def _violations(
     query, arguments = rule.bind(values)
     return [
         Violation(
-            rule=rule.name,
-            tenant_id=row["tenant_id"],
-            ids=tuple(row["ids"]),
-            detail=row["detail"],
+            rule=rule.name, tenant_id=row["tenant_id"], ids=tuple(row["ids"]), detail=row["detail"]
         )
         for row in await connection.fetch(query, *arguments)
     ]

@@ -147,10 +147,7 @@ def list_jobs(
 
 @_jobs.command("cancel")
 def cancel(
-    job: JobArgument,
-    url: UrlOption = None,
-    key: KeyOption = None,
-    data_dir: DataDirOption = None,
+    job: JobArgument, url: UrlOption = None, key: KeyOption = None, data_dir: DataDirOption = None
 ) -> None:
     """Cancel a queued or running job."""
 

@@ -90,8 +90,7 @@ async def _embedded(data_dir: DataDir, settings: PlatformSettings) -> AsyncItera
     known = stored.load(data_dir)
     master_key = os.environ.get("MASTER_KEY") or (known.master_key if known else None)
     yield services.check_keys(
-        master_key,
-        os.environ.get("API_KEY_PEPPER") or (known.api_key_pepper if known else None),
+        master_key, os.environ.get("API_KEY_PEPPER") or (known.api_key_pepper if known else None)
     )
     if server.database_url is not None:
         yield await services.check_database(server.database_url)

@@ -133,10 +133,7 @@ async def check_waha(waha: WahaSettings, allow_hosts: Sequence[str]) -> Finding:
     key = waha.waha_api_key.get_secret_value() if waha.waha_api_key else ""
     try:
         async with open_client(
-            allow_hosts,
-            timeout=_TIMEOUT,
-            base_url=waha.waha_server_url,
-            headers={"X-Api-Key": key},
+            allow_hosts, timeout=_TIMEOUT, base_url=waha.waha_server_url, headers={"X-Api-Key": key}
         ) as client:
             response = await client.get("/api/server/version")
     except (httpx2.HTTPError, OSError, ValueError) as error:

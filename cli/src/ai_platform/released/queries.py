@@ -14,10 +14,7 @@ from commerce_agent.application.queries.broadcast_queries import (
 )
 from commerce_agent.application.queries.conversation_queries import ConversationFilter, InboxView
 from commerce_agent.application.queries.customer_queries import TimelineEntry, TimelineKind
-from commerce_agent.application.queries.follow_up_queries import (
-    FollowUpFilter,
-    FollowUpRow,
-)
+from commerce_agent.application.queries.follow_up_queries import FollowUpFilter, FollowUpRow
 from commerce_agent.application.queries.helpdesk_queries import AppliedLabelRow
 from commerce_agent.application.queries.knowledge_queries import EntryRow, QuestionRow
 from commerce_agent.application.queries.page import Page

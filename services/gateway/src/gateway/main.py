@@ -63,10 +63,7 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
             "container": container,
             "webhook": webhook,
             "payment_webhook": payment_webhook,
-            "shortcuts": (
-                WhatsAppFastPath(webhook, container),
-                JobFastPath(container),
-            ),
+            "shortcuts": (WhatsAppFastPath(webhook, container), JobFastPath(container)),
         }
 
     @contextlib.asynccontextmanager

@@ -6,10 +6,7 @@ from typing import Any, Final
 
 from ai_platform.demo.history.plan import Visit
 from ai_platform.demo.shop import kopi_braga
-from commerce_agent.domain.services.customer_texts.follow_ups import (
-    DEFAULT_TEXTS,
-    render_follow_up,
-)
+from commerce_agent.domain.services.customer_texts.follow_ups import DEFAULT_TEXTS, render_follow_up
 from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES, FollowUpKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 

@@ -114,10 +114,7 @@ def install(app: FastAPI) -> None:
         if app.openapi_schema is None:
             app.openapi_schema = _completed(
                 get_openapi(
-                    title=app.title,
-                    version=app.version,
-                    description=DESCRIPTION,
-                    routes=app.routes,
+                    title=app.title, version=app.version, description=DESCRIPTION, routes=app.routes
                 ),
                 _scopes(app),
             )

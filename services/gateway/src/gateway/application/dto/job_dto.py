@@ -6,13 +6,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from gateway.domain.entities.job import (
-    DEFAULT_DEADLINE,
-    AgentRole,
-    InvalidJob,
-    Job,
-    Pipeline,
-)
+from gateway.domain.entities.job import DEFAULT_DEADLINE, AgentRole, InvalidJob, Job, Pipeline
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import Prompt

@@ -249,8 +249,7 @@ class SqlSimulatedPhones:
         async with self._connection(shop) as connection:
             sent = (
                 await connection.execute(
-                    CUSTOMER_MESSAGE_STATE,
-                    _parameters(shop, address=address, native_id=native_id),
+                    CUSTOMER_MESSAGE_STATE, _parameters(shop, address=address, native_id=native_id)
                 )
             ).one_or_none()
             if sent is None:

@@ -54,10 +54,7 @@ class SqlEndpointSource:
 def _secrets(
     cipher: TenantCipher, channel_id: ChannelId, present: bytes, previous: bytes | None
 ) -> tuple[str, ...]:
-    columns = {
-        "webhook_secret_ciphertext": present,
-        "previous_webhook_secret_ciphertext": previous,
-    }
+    columns = {"webhook_secret_ciphertext": present, "previous_webhook_secret_ciphertext": previous}
     secrets = []
     for column, ciphertext in columns.items():
         if ciphertext is None:

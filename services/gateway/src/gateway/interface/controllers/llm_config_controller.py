@@ -90,10 +90,7 @@ async def save_llm_config(
     you may not use.
     """
     config = await models.update(
-        tenant,
-        name,
-        lambda current: body.config(tenant, name, current),
-        expected_version=expected,
+        tenant, name, lambda current: body.config(tenant, name, current), expected_version=expected
     )
     return _to_response(config, response)
 

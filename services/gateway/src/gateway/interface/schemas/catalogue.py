@@ -17,11 +17,7 @@ from commerce_agent.domain.services.search.preferences import ProductOrder
 from commerce_agent.domain.value_objects.catalogue.axes import MAX_AXES, MAX_AXIS_VALUES, Axis
 from commerce_agent.domain.value_objects.catalogue.prices import MAX_QUANTITY_PRICES, QuantityPrice
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from gateway.interface.schemas.common import (
-    MoneyAmount,
-    RequestBody,
-    ResponseBody,
-)
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.options import OptionGroupResponse, OptionGroups
 from shared.kernel import limits

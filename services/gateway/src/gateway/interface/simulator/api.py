@@ -5,11 +5,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Header, Query, Request, Response
 
-from gateway.application.ports.simulated_phone import (
-    PhoneMessage,
-    ReplyState,
-    SimulatedCustomer,
-)
+from gateway.application.ports.simulated_phone import PhoneMessage, ReplyState, SimulatedCustomer
 from gateway.application.services.whatsapp.simulator import NoSuchPhone
 from gateway.crm.dependencies import get_container
 from gateway.interface.errors import errors

@@ -21,10 +21,7 @@ from gateway.application.ports.llm_work import (
 from gateway.application.services.llm.pagination import newest_first_key, paginate_by_key
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_config import KeyNotAllowed, LLMConfig
-from llm_worker.domain.repositories.llm_config_repository import (
-    LLMConfigNotFound,
-    LLMConfigVersion,
-)
+from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound, LLMConfigVersion
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.interface.handlers import probe_handler
 from shared.breakers import read_snapshots

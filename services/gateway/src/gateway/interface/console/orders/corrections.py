@@ -28,11 +28,7 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on
 from gateway.interface.console.orders.actions import order_dialog
-from gateway.interface.console.orders.new_order import (
-    ItemsForm,
-    parse_location,
-    stock_errors,
-)
+from gateway.interface.console.orders.new_order import ItemsForm, parse_location, stock_errors
 from gateway.interface.console.pricing.fields import staff_shipping_fee
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View

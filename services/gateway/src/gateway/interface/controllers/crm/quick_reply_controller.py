@@ -99,9 +99,7 @@ class ExpandedTextResponse(ResponseBody):
 
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/quick-replies",
-    tags=["quick replies"],
-    route_class=ApiRoute,
+    prefix="/v1/crm/tenants/{tenant_id}/quick-replies", tags=["quick replies"], route_class=ApiRoute
 )
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.DESK_READ))]

@@ -36,8 +36,7 @@ TemperatureValue = Annotated[float, Field(ge=0, le=2, allow_inf_nan=False)]
 Tokens = Annotated[int, Field(strict=True, ge=1, le=10_000_000)]
 Version = Annotated[int, Field(strict=True, ge=1, le=2**31 - 1)]
 Price = Annotated[
-    Decimal,
-    Field(ge=0, lt=1_000_000, max_digits=12, decimal_places=6, allow_inf_nan=False),
+    Decimal, Field(ge=0, lt=1_000_000, max_digits=12, decimal_places=6, allow_inf_nan=False)
 ]
 
 

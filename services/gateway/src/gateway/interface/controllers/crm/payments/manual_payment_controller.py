@@ -30,11 +30,7 @@ Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]
 
 @router.post("/orders/{order_id}/record-payment", responses=errors(409))
 async def record_payment(
-    order_id: OrderId,
-    body: PaymentRecord,
-    tenant: Cashier,
-    caller: CurrentCaller,
-    request: Request,
+    order_id: OrderId, body: PaymentRecord, tenant: Cashier, caller: CurrentCaller, request: Request
 ) -> PaymentResponse:
     """Record a payment taken outside a provider. It pays the order and closes its payment link.
 
