@@ -81,16 +81,9 @@ class VariantCreate(RequestBody):
     quantity_prices: QuantityPrices = []
 
     def draft(self) -> VariantDraft:
-        return VariantDraft(
-            sku=self.sku,
-            name=self.name,
+        return self.build(
+            VariantDraft,
             price=self.price.money(),
-            on_hand=self.on_hand,
-            attributes=self.attributes,
-            weight_grams=self.weight_grams,
-            active=self.active,
-            track_stock=self.track_stock,
-            low_stock_at=self.low_stock_at,
             cost=self.cost.money() if self.cost else None,
             quantity_prices=[each.step() for each in self.quantity_prices],
         )
@@ -111,18 +104,12 @@ class ProductCreate(RequestBody):
 
     def draft(self) -> ProductDraft:
         currency = self.variants[0].price.currency
-        return ProductDraft(
-            name=self.name,
-            category=self.category,
-            description=self.description,
-            images=self.images,
-            active=self.active,
+        return self.build(
+            ProductDraft,
             variants=[variant.draft() for variant in self.variants],
             option_groups=[each.group(currency) for each in self.option_groups],
             deposit=self.deposit.rule() if self.deposit else None,
             axes=[each.axis() for each in self.axes],
-            lead_days=self.lead_days,
-            min_quantity=self.min_quantity,
         )
 
 

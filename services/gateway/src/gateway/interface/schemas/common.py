@@ -13,6 +13,7 @@ from shared.kernel import limits
 from shared.kernel.money import Money
 
 T = TypeVar("T")
+M = TypeVar("M", bound=BaseModel)
 
 _ETAG = re.compile(r'"(\d{1,9})"\Z', re.ASCII)
 _UNSTORABLE_CHARACTERS = re.compile("[\0\ud800-\udfff]")
@@ -48,6 +49,10 @@ class RequestBody(BaseModel):
         """Return the fields that the client sent, including those set to null."""
         return {name: getattr(self, name) for name in self.model_fields_set}
 
+    def build(self, target: type[T], /, *, but: Container[str] = (), **given: object) -> T:
+        """Build ``target`` from ``given`` and this body's other fields, except ``but``."""
+        return target(**read_fields(self, type(self), but=but) | given)
+
 
 class ResponseBody(BaseModel):
     """Base class for response bodies, filled from entity and row attributes by field name."""
@@ -60,6 +65,11 @@ def read_fields(
 ) -> dict[str, Any]:
     """Return the attributes of ``source`` that match the schema's fields, except ``but``."""
     return {name: getattr(source, name) for name in schema.model_fields if name not in but}
+
+
+def from_attributes(schema: type[M], source: object, /, **given: object) -> M:
+    """Build ``schema`` from ``given`` and, for every other field, the attribute of its name."""
+    return schema(**read_fields(source, schema, but=given), **given)
 
 
 class MoneyAmount(BaseModel):

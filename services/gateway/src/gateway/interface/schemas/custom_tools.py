@@ -60,17 +60,15 @@ class CustomToolBody(RequestBody):
     )
 
     def definition(self) -> ToolDefinition:
-        return ToolDefinition(
-            name=self.name,
+        return self.build(
+            ToolDefinition,
+            but=("auth_value",),
             description=line(
                 " ".join(self.description.split()),
                 field="description",
                 longest=limits.TOOL_DESCRIPTION,
             ),
-            url=self.url,
             parameters=parse_schema(self.parameters),
-            timeout_seconds=self.timeout_seconds,
-            active=self.active,
             auth_header=self.auth_header or None,
             amount_words=lines(
                 self.amount_words,

@@ -21,7 +21,7 @@ from commerce_agent.domain.services.delivery.rules import (
     OutsideArea,
     Zone,
 )
-from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.orders import Fee
 from shared.kernel import limits
 
@@ -71,14 +71,7 @@ class ZoneBody(RequestBody):
 
     @classmethod
     def of(cls, zone: Zone) -> "ZoneBody":
-        return cls(
-            name=zone.name,
-            area=PlacesBody.of(zone.area),
-            fee=zone.fee,
-            included_grams=zone.included_grams,
-            fee_per_kg=zone.fee_per_kg,
-            is_fallback=zone.is_fallback,
-        )
+        return from_attributes(cls, zone, area=PlacesBody.of(zone.area))
 
 
 class DeliveryRulesBody(RequestBody):
@@ -111,13 +104,11 @@ class DeliveryRulesBody(RequestBody):
 
     @classmethod
     def of(cls, rules: DeliveryRules) -> "DeliveryRulesBody":
-        return cls(
+        return from_attributes(
+            cls,
+            rules,
             area=PlacesBody.of(rules.area),
-            outside=rules.outside,
-            home_city=rules.home_city,
             zones=[ZoneBody.of(each) for each in rules.zones],
-            default_grams=rules.default_grams,
-            takes_times=rules.takes_times,
             lead_minutes=rules.lead_time // timedelta(minutes=1),
         )
 

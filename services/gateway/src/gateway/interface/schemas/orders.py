@@ -27,7 +27,7 @@ from commerce_agent.domain.value_objects.ids import (
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.selling import Recap, SellingRules
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.options import ChosenOptionResponse, Options
 from gateway.interface.schemas.pricing import AdjustmentsResponse, RefundsResponse
@@ -67,28 +67,21 @@ class ShippingBody(RequestBody):
     delivers: bool = True
 
     def rule(self) -> ShippingRule:
-        return ShippingRule(
-            flat_fee=self.flat_fee,
+        return self.build(
+            ShippingRule,
             tiers=tuple(DistanceTier(tier.kilometres, tier.fee) for tier in self.tiers),
             origin=self.origin.location() if self.origin else None,
-            free_from=self.free_from,
-            pick_up=self.pick_up,
-            service_fee=self.service_fee,
             free_by_choice=bool(self.model_fields_set) and not (self.flat_fee or self.tiers),
-            delivers=self.delivers,
         )
 
     @classmethod
     def of(cls, rule: ShippingRule) -> "ShippingBody":
-        return cls(
-            flat_fee=rule.flat_fee,
+        return from_attributes(
+            cls,
+            rule,
             tiers=[TierBody(kilometres=tier.kilometres, fee=tier.fee) for tier in rule.tiers],
             origin=rule.origin
             and LocationBody(latitude=rule.origin.latitude, longitude=rule.origin.longitude),
-            free_from=rule.free_from,
-            pick_up=rule.pick_up,
-            service_fee=rule.service_fee,
-            delivers=rule.delivers,
         )
 
 
@@ -188,13 +181,7 @@ class ItemAdd(RequestBody):
     note: str = Field(default="", max_length=limits.LINE_NOTE)
 
     def item(self) -> OrderItem:
-        return OrderItem(
-            product_id=self.product_id,
-            variant_id=self.variant_id,
-            quantity=self.quantity,
-            options=[each.request() for each in self.options],
-            note=self.note,
-        )
+        return self.build(OrderItem, options=[each.request() for each in self.options])
 
 
 class ItemQuantity(RequestBody):
@@ -224,15 +211,8 @@ class DeliveryBody(RequestBody):
 
     def delivery(self) -> Delivery:
         """Build the delivery. Raises `BadText`, `BadDelivery`, `BadLocation`, `BadPhone`."""
-        return Delivery(
-            method=self.method,
-            address=self.address,
-            location=self.location.location() if self.location else None,
-            recipient_name=self.recipient_name,
-            recipient_phone=self.recipient_phone,
-            sender_name=self.sender_name,
-            sender_phone=self.sender_phone,
-            scheduled_for=self.scheduled_for,
+        return self.build(
+            Delivery, but=("note",), location=self.location.location() if self.location else None
         )
 
 

@@ -72,14 +72,7 @@ class ProofApproval(RequestBody):
     honour_voucher: bool = Field(default=False, description=_HONOUR)
 
     def options(self) -> ReceiptOptions:
-        return ReceiptOptions(
-            allow_partial=self.allow_partial,
-            allow_overpayment=self.allow_overpayment,
-            as_unapplied=self.as_unapplied,
-            paid_at=self.paid_at,
-            paid_into=self.paid_into,
-            honour_voucher=self.honour_voucher,
-        )
+        return self.build(ReceiptOptions, but=("amount",))
 
 
 class PaidOrder(RequestBody):

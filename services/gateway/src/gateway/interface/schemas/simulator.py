@@ -10,7 +10,7 @@ from pydantic import Field, model_validator
 from gateway.application.ports.simulated_phone import PhoneMessage, SimulatedShop
 from gateway.application.services.whatsapp import simulator as simulator_service
 from gateway.application.services.whatsapp.simulator import SimulatedContent
-from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
 from shared.channels.choices import MAX_ID_LENGTH
 from shared.kernel import limits
 from shared.kernel.cart import MAX_CART_ITEMS, Cart, CartItem
@@ -169,14 +169,7 @@ class SimulatorMessageResponse(ResponseBody):
             status = "seen"
         elif message.stored:
             status = "stored"
-        return cls(
-            native_id=message.native_id,
-            from_customer=message.from_customer,
-            text=message.text,
-            content={**message.content, **media},
-            status=status,
-            created_at=message.created_at,
-        )
+        return from_attributes(cls, message, content={**message.content, **media}, status=status)
 
 
 class ChatResponse(ResponseBody):

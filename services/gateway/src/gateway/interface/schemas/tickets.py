@@ -93,11 +93,8 @@ class TicketUpdate(RequestBody):
 
     def wanted(self) -> TicketChanges:
         """Build the changes. Raises `BadText`."""
-        return TicketChanges(
-            subject=self.subject,
-            description=self.description,
-            priority=self.priority,
-            board_id=self.board_id,
+        return self.build(
+            TicketChanges,
             watchers=None if self.watchers is None else tuple(self.watchers),
             checklist=None
             if self.checklist is None
@@ -253,14 +250,7 @@ class TemplateBody(RequestBody):
 
     def content(self) -> TemplateDraft:
         """Build the draft. Raises `BadText`, `UnknownVariable`, `InvalidTemplate`."""
-        return TemplateDraft(
-            name=self.name,
-            subject=self.subject,
-            description=self.description,
-            priority=self.priority,
-            board_id=self.board_id,
-            checklist=tuple(self.checklist),
-        )
+        return self.build(TemplateDraft, checklist=tuple(self.checklist))
 
 
 class TicketTemplateResponse(ResponseBody):

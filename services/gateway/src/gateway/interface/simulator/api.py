@@ -10,6 +10,7 @@ from gateway.application.services.whatsapp.simulator import NoSuchPhone
 from gateway.crm.dependencies import get_container
 from gateway.interface.errors import errors
 from gateway.interface.http.files import file_response
+from gateway.interface.schemas.common import from_attributes
 from gateway.interface.schemas.simulator import (
     ChatResponse,
     CustomerBody,
@@ -180,13 +181,8 @@ def _file_url(tenant: str, message: PhoneMessage) -> Mapping[str, str]:
 
 
 def _customer(customer: SimulatedCustomer) -> SimulatorCustomerResponse:
-    return SimulatorCustomerResponse(
-        address=customer.address,
-        name=customer.name,
-        phone=phone_of(customer.address) or "",
-        last_text=customer.last_text,
-        last_at=customer.last_at,
-        unseen=customer.unseen,
+    return from_attributes(
+        SimulatorCustomerResponse, customer, phone=phone_of(customer.address) or ""
     )
 
 

@@ -50,14 +50,7 @@ class ProfileBody(RequestBody):
 
     def profile(self) -> ShopProfile:
         """Build the profile. Raises the validation errors of `ShopProfile`."""
-        return ShopProfile(
-            about=self.about,
-            address=self.address,
-            hours=self.hours,
-            persona=self.persona,
-            policies=tuple(self.policies),
-            links=tuple(self.links),
-        )
+        return self.build(ShopProfile, policies=tuple(self.policies), links=tuple(self.links))
 
 
 class ProfileUpdate(RequestBody):

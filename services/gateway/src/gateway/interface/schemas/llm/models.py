@@ -6,7 +6,13 @@ from typing import Annotated, Any, Literal
 
 from pydantic import AfterValidator, ConfigDict, Field, SecretStr, WithJsonSchema, model_validator
 
-from gateway.interface.schemas.common import Cost, RequestBody, ResponseBody, read_fields
+from gateway.interface.schemas.common import (
+    Cost,
+    RequestBody,
+    ResponseBody,
+    from_attributes,
+    read_fields,
+)
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_budget import LLMBudget, LLMUsage, OverBudget
@@ -144,28 +150,17 @@ class LLMConfigBody(RequestBody):
         if self.keeps_key and present is not None:
             key, variable = present.api_key, present.api_key_env
         timeout = self.timeout_seconds
-        return LLMConfig(
+        return self.build(
+            LLMConfig,
+            but=("timeout_seconds",),
             name=name,
             tenant_id=tenant_id,
-            provider=self.provider,
             model=ModelName(self.model),
-            base_url=self.base_url,
             api_key=key,
             api_key_env=variable,
             temperature=None if self.temperature is None else Temperature(self.temperature),
-            reasoning_effort=self.reasoning_effort,
-            preset=self.preset,
-            max_tokens=self.max_tokens,
             timeout=None if timeout is None else timedelta(seconds=timeout),
-            min_answer_length=self.min_answer_length,
-            price_in_per_million=self.price_in_per_million,
-            price_out_per_million=self.price_out_per_million,
-            price_cache_read_per_million=self.price_cache_read_per_million,
-            price_cache_write_per_million=self.price_cache_write_per_million,
             fallbacks=tuple(self.fallbacks),
-            structured_output=self.structured_output,
-            context_tokens=self.context_tokens,
-            sees_images=self.sees_images,
         )
 
 
@@ -330,12 +325,10 @@ class PromptTemplateResponse(ResponseBody):
 
     @classmethod
     def of(cls, template: PromptTemplate) -> "PromptTemplateResponse":
-        return cls(
-            name=template.name,
-            version=template.version,
+        return from_attributes(
+            cls,
+            template,
             platform=template.tenant_id is None,
-            body=template.body,
-            description=template.description,
             variables=sorted(template.names),
             published=template.active,
         )
@@ -358,15 +351,13 @@ class AgentConfigBody(RequestBody):
 
     def agent(self, tenant_id: TenantId | None, name: str, kind: AgentType) -> AgentConfig:
         """Build the agent configuration. Raises `InvalidName`."""
-        return AgentConfig(
+        return self.build(
+            AgentConfig,
+            but=("publish",),
             name=name,
             type=kind,
             tenant_id=tenant_id,
-            template_name=self.template_name,
-            llm_config_name=self.llm_config_name,
             temperature=None if self.temperature is None else Temperature(self.temperature),
-            max_tokens=self.max_tokens,
-            max_retries=self.max_retries,
         )
 
 
@@ -456,13 +447,7 @@ class BudgetResponse(ResponseBody):
             cost_per_day=None if nanos is None else Cost.of(nanos),
             concurrency=budget.concurrency,
             over_budget=budget.over_budget,
-            today=UsageResponse(
-                day=used.day,
-                tokens=used.tokens,
-                cost=Cost.of(used.cost_nanos),
-                calls=used.calls,
-                ends_at=used.ends_at,
-            ),
+            today=from_attributes(UsageResponse, used, cost=Cost.of(used.cost_nanos)),
         )
 
 
