@@ -22,6 +22,7 @@ DataDirOption = Annotated[
         help="The data directory.",
     ),
 ]
+JsonOption = Annotated[bool, typer.Option("--json", help="Print JSON.")]
 
 
 def run(work: Coroutine[Any, Any, T]) -> T:

@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, JsonOption, run
 from ai_platform.errors import CommandFailed
 
 CANNOT_RUN = 2
@@ -18,7 +18,7 @@ def register(cli: typer.Typer) -> None:
 
 def audit(
     tenant: Annotated[str | None, typer.Option(help="Audit only this tenant (slug or id).")] = None,
-    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
+    as_json: JsonOption = False,
     data_dir: DataDirOption = None,
 ) -> None:
     """Check the database for lost, duplicated or out-of-order work.

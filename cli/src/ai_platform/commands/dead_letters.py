@@ -8,7 +8,7 @@ from uuid import UUID
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, JsonOption, run
 from ai_platform.errors import CommandFailed
 
 if TYPE_CHECKING:
@@ -22,7 +22,6 @@ QueueOption = Annotated[
     str | None, typer.Option(help="Filter by queue: ai_tasks, crm_tasks or wa_messages.")
 ]
 KindOption = Annotated[str | None, typer.Option(help="Filter by task kind, e.g. job.run.")]
-JsonOption = Annotated[bool, typer.Option("--json", help="Print JSON.")]
 _MAX_LETTERS = 10_000
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, JsonOption, run
 from ai_platform.errors import CommandFailed
 
 if TYPE_CHECKING:
@@ -27,7 +27,9 @@ KeyOption = Annotated[
         help="API key; by default the local demo shop's.",
     ),
 ]
-JsonOption = Annotated[bool, typer.Option("--json", help="Print JSON.")]
+WatchOption = Annotated[
+    bool, typer.Option("--watch", "-w", help="Stream the result as it is generated.")
+]
 JobArgument = Annotated[str, typer.Argument(metavar="JOB", help="The job's id.")]
 ConfigOption = Annotated[
     str | None, typer.Option("--config", help="The model, e.g. default-smart or offline.")
@@ -65,9 +67,7 @@ def submit(
     idempotency_key: Annotated[
         str | None, typer.Option(help="Resubmitting with the same key returns the same job.")
     ] = None,
-    watch: Annotated[
-        bool, typer.Option("--watch", "-w", help="Stream the result as it is generated.")
-    ] = False,
+    watch: WatchOption = False,
     as_json: JsonOption = False,
     url: UrlOption = None,
     key: KeyOption = None,
@@ -161,9 +161,7 @@ def cancel(
 @_jobs.command("retry")
 def retry(
     job: JobArgument,
-    watch: Annotated[
-        bool, typer.Option("--watch", "-w", help="Stream the result as it is generated.")
-    ] = False,
+    watch: WatchOption = False,
     url: UrlOption = None,
     key: KeyOption = None,
     data_dir: DataDirOption = None,

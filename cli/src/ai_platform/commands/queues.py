@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, JsonOption, run
 from ai_platform.errors import CommandFailed
 
 if TYPE_CHECKING:
@@ -26,10 +26,7 @@ def register(cli: typer.Typer) -> None:
 
 
 @_queues.command("status")
-def status(
-    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
-    data_dir: DataDirOption = None,
-) -> None:
+def status(as_json: JsonOption = False, data_dir: DataDirOption = None) -> None:
     """Show queue depths by task kind, and circuit breaker states."""
     queues, workers = run(_status(data_dir))
     if as_json:

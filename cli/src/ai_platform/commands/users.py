@@ -19,6 +19,10 @@ if TYPE_CHECKING:
 _users = typer.Typer(no_args_is_help=True, help="Manage a shop's staff and their console logins.")
 
 TenantOption = Annotated[str, typer.Option(help="Slug or id of the shop.")]
+OneTenantOption = Annotated[
+    str | None, typer.Option(help="Slug or id of one shop; by default all of their shops.")
+]
+EmailArgument = Annotated[str, typer.Argument(help="The staff member's e-mail address.")]
 
 
 def register(cli: typer.Typer) -> None:
@@ -48,11 +52,7 @@ def show(tenant: TenantOption, data_dir: DataDirOption = None) -> None:
 
 @_users.command("set-password")
 def set_password(
-    email: Annotated[str, typer.Argument(help="The staff member's e-mail address.")],
-    data_dir: DataDirOption = None,
-    tenant: Annotated[
-        str | None, typer.Option(help="Slug or id of one shop; by default all of their shops.")
-    ] = None,
+    email: EmailArgument, data_dir: DataDirOption = None, tenant: OneTenantOption = None
 ) -> None:
     """Set a staff member's password and end all of their sessions."""
     password = _new_password()
@@ -62,11 +62,7 @@ def set_password(
 
 @_users.command("reset-two-factor")
 def reset_two_factor(
-    email: Annotated[str, typer.Argument(help="The staff member's e-mail address.")],
-    data_dir: DataDirOption = None,
-    tenant: Annotated[
-        str | None, typer.Option(help="Slug or id of one shop; by default all of their shops.")
-    ] = None,
+    email: EmailArgument, data_dir: DataDirOption = None, tenant: OneTenantOption = None
 ) -> None:
     """Turn off a staff member's two-step sign-in and end their sessions, as after a lost phone."""
     shops = run(_reset_two_factor(email, tenant, data_dir))

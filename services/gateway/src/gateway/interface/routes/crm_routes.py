@@ -32,9 +32,7 @@ from gateway.interface.controllers.crm.delivery import rates_controller, rules_c
 from gateway.interface.controllers.crm.jobs import breaker_controller, dead_letter_controller
 from gateway.interface.controllers.crm.orders import correction_controller, notification_controller
 from gateway.interface.controllers.crm.payments import (
-    account_controller as payment_account_controller,
-)
-from gateway.interface.controllers.crm.payments import (
+    account_controller,
     collection_controller,
     deposit_controller,
     manual_payment_controller,
@@ -60,8 +58,7 @@ from gateway.interface.controllers.crm.team import (
     member_controller,
     team_controller,
 )
-from gateway.interface.controllers.crm.tickets import board_controller as ticket_board_controller
-from gateway.interface.controllers.crm.tickets import ticket_controller
+from gateway.interface.controllers.crm.tickets import board_controller, ticket_controller
 
 CRM_ROUTERS = tuple(
     controller.router
@@ -105,9 +102,9 @@ CRM_ROUTERS = tuple(
         knowledge_controller,
         broadcast_controller,
         ticket_controller,
-        ticket_board_controller,
+        board_controller,
         booking_controller,  # after the routes that it would match as an id
-        payment_account_controller,
+        account_controller,
         member_controller,
         team_controller,
         alert_controller,

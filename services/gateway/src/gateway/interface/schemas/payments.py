@@ -10,7 +10,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentStatus
 from commerce_agent.domain.value_objects.pricing import RefundItems
-from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, read_fields
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.pricing import RefundLine
 from shared.kernel import limits
 from shared.kernel.money import Money
@@ -132,10 +132,9 @@ class PaymentResponse(ResponseBody):
 
         is_open = payment.status is PaymentStatus.OPEN
         code, method = payment.code, payment.code_method
-        amounts = ("amount", "received", "refunded", "unapplied", "customer_fee")
-        derived = ("url", "code", "is_unconfirmed", "applied", "paid_at")
-        return cls(
-            **read_fields(payment, cls, but=(*amounts, *derived)),
+        return from_attributes(
+            cls,
+            payment,
             applied=[
                 AppliedMoneyResponse(order_id=order_id, amount=money(amount))
                 for order_id, amount in payment.applied.items()

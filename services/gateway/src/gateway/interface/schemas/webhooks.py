@@ -12,7 +12,7 @@ from commerce_agent.application.queries.webhook_delivery_queries import (
     DeliveryAttemptRow,
     DeliveryRow,
 )
-from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
+from gateway.interface.schemas.common import RequestBody, ResponseBody, from_attributes, read_fields
 from shared.kernel import limits
 
 DeliveryState = Literal["pending", "delivered", "failed"]
@@ -51,7 +51,7 @@ class DeliveryDetails(DeliveryResponse):
     @classmethod
     def of(cls, row: DeliveryRow, attempts: Sequence[DeliveryAttemptRow]) -> "DeliveryDetails":
         log = [DeliveryAttempt.model_validate(attempt) for attempt in attempts]
-        return cls(**read_fields(row, cls, but=("log",)), log=log)
+        return from_attributes(cls, row, log=log)
 
 
 class WebhookSecretResponse(ResponseBody):

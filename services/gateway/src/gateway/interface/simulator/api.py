@@ -5,7 +5,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Header, Query, Request, Response
 
-from gateway.application.ports.simulated_phone import PhoneMessage, ReplyState, SimulatedCustomer
+from gateway.application.ports.simulated_phone import PhoneMessage, SimulatedCustomer
 from gateway.application.services.whatsapp.simulator import NoSuchPhone
 from gateway.crm.dependencies import get_container
 from gateway.interface.errors import errors
@@ -143,7 +143,7 @@ async def get_reply(
 
     Returns 404 `no_such_phone` for an unknown message.
     """
-    return _reply(await simulator.answer(shop, address, native_id))
+    return ReplyResponse.model_validate(await simulator.answer(shop, address, native_id))
 
 
 @router.post("/tenants/{tenant}/customers/{address}/seen")
@@ -184,7 +184,3 @@ def _customer(customer: SimulatedCustomer) -> SimulatorCustomerResponse:
     return from_attributes(
         SimulatorCustomerResponse, customer, phone=phone_of(customer.address) or ""
     )
-
-
-def _reply(state: ReplyState) -> ReplyResponse:
-    return ReplyResponse.model_validate(state)

@@ -21,8 +21,8 @@ from gateway.interface.schemas.common import (
     RequestBody,
     ResponseBody,
     expected_version,
+    from_attributes,
     page_of,
-    read_fields,
     set_etag,
 )
 from shared.kernel import limits
@@ -81,8 +81,7 @@ class QuickReplyResponse(ResponseBody):
 
     @classmethod
     def of(cls, reply: QuickReply) -> "QuickReplyResponse":
-        draft = asdict(reply.draft)
-        return cls(**read_fields(reply, cls, but=draft), **draft)
+        return from_attributes(cls, reply, **asdict(reply.draft))
 
 
 class ExpandBody(RequestBody):

@@ -15,7 +15,7 @@ from gateway.domain.repositories.job_repository import JobAttempt
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import MAX_PROMPT_LENGTH
-from gateway.interface.schemas.common import Cost, RequestBody, ResponseBody, read_fields
+from gateway.interface.schemas.common import Cost, RequestBody, ResponseBody, from_attributes
 from llm_worker.domain.entities.agent_config import AgentType
 from shared.kernel import limits
 
@@ -178,7 +178,7 @@ class AttemptResponse(ResponseBody):
 
     @classmethod
     def of(cls, attempt: JobAttempt) -> "AttemptResponse":
-        return cls(**read_fields(attempt, cls, but=("cost",)), cost=Cost.of(attempt.cost_nanos))
+        return from_attributes(cls, attempt, cost=Cost.of(attempt.cost_nanos))
 
 
 class BatchResponse(ResponseBody):

@@ -6,13 +6,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import AfterValidator, ConfigDict, Field, SecretStr, WithJsonSchema, model_validator
 
-from gateway.interface.schemas.common import (
-    Cost,
-    RequestBody,
-    ResponseBody,
-    from_attributes,
-    read_fields,
-)
+from gateway.interface.schemas.common import Cost, RequestBody, ResponseBody, from_attributes
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_budget import LLMBudget, LLMUsage, OverBudget
@@ -218,22 +212,23 @@ class LLMConfigResponse(ResponseBody):
 
     @classmethod
     def of(cls, config: LLMConfig) -> "LLMConfigResponse":
-        computed: dict[str, Any] = {
-            "platform": config.tenant_id is None,
-            "provider": config.provider.value,
-            "model": str(config.model),
-            "has_key": config.api_key is not None,
-            "temperature": None if config.temperature is None else float(config.temperature),
-            "timeout_seconds": None if config.timeout is None else config.timeout.total_seconds(),
-            "price_in_per_million": _format_price(config.price_in_per_million),
-            "price_out_per_million": _format_price(config.price_out_per_million),
-            "price_cache_read_per_million": _format_price(config.price_cache_read_per_million),
-            "price_cache_write_per_million": _format_price(config.price_cache_write_per_million),
-            "effective_prices": EffectivePrices.of(prices_of(config)),
-            "retires_on": retires_on(config),
-            "fallbacks": list(config.fallbacks),
-        }
-        return cls(**read_fields(config, cls, but=computed), **computed)
+        return from_attributes(
+            cls,
+            config,
+            platform=config.tenant_id is None,
+            provider=config.provider.value,
+            model=str(config.model),
+            has_key=config.api_key is not None,
+            temperature=None if config.temperature is None else float(config.temperature),
+            timeout_seconds=None if config.timeout is None else config.timeout.total_seconds(),
+            price_in_per_million=_format_price(config.price_in_per_million),
+            price_out_per_million=_format_price(config.price_out_per_million),
+            price_cache_read_per_million=_format_price(config.price_cache_read_per_million),
+            price_cache_write_per_million=_format_price(config.price_cache_write_per_million),
+            effective_prices=EffectivePrices.of(prices_of(config)),
+            retires_on=retires_on(config),
+            fallbacks=list(config.fallbacks),
+        )
 
 
 class LLMConfigVersionResponse(LLMConfigResponse):
@@ -282,7 +277,7 @@ class ProbeResponse(ResponseBody):
         error = None
         if outcome.code is not None:
             error = ProbeError(code=outcome.code, detail=outcome.detail or "")
-        return cls(**read_fields(outcome, cls, but=("error",)), error=error)
+        return from_attributes(cls, outcome, error=error)
 
 
 class PromptTemplateBody(RequestBody):
@@ -375,12 +370,13 @@ class AgentConfigResponse(ResponseBody):
 
     @classmethod
     def of(cls, agent: AgentConfig) -> "AgentConfigResponse":
-        computed: dict[str, Any] = {
-            "platform": agent.tenant_id is None,
-            "temperature": None if agent.temperature is None else float(agent.temperature),
-            "published": agent.active,
-        }
-        return cls(**read_fields(agent, cls, but=computed), **computed)
+        return from_attributes(
+            cls,
+            agent,
+            platform=agent.tenant_id is None,
+            temperature=None if agent.temperature is None else float(agent.temperature),
+            published=agent.active,
+        )
 
 
 class CostLimit(RequestBody):

@@ -4,6 +4,7 @@ import { t } from "../console/shell/i18n.js";
 import { cartCard } from "./cart.js";
 import { formatted, isOnlyEmoji } from "./format.js";
 import { icon, ticks } from "./icons.js";
+import { make } from "./people.js";
 
 const TYPING_ENDS = 25000;
 const $ = (id) => document.getElementById(id);
@@ -102,7 +103,7 @@ export class ChatView {
         document.documentElement.lang === "id" ? "id" : "en-GB",
         { day: "numeric", month: "long", year: "numeric" },
       );
-      this.list.append(tag("li", "day", day === today ? t("Today") : day));
+      this.list.append(make("li", "day", day === today ? t("Today") : day));
     }
     const row = this.#row(message, at);
     this.rows.set(message.native_id, row);
@@ -122,20 +123,20 @@ export class ChatView {
   }
 
   #row(message, at) {
-    const row = tag("li", `row ${message.from_customer ? "out" : "in"}`);
-    const bubble = tag("div", "bubble");
+    const row = make("li", `row ${message.from_customer ? "out" : "in"}`);
+    const bubble = make("div", "bubble");
     const kind = message.content.type;
     if (message.content.url)
       bubble.append(kind === "image" ? this.#picture(message) : this.#file(message));
     if (kind === "order") bubble.append(cartCard(message.content));
     if (kind === "location") bubble.append(place(message.content));
     if (message.text) {
-      const text = tag("div", isOnlyEmoji(message.text) ? "text emoji" : "text");
+      const text = make("div", isOnlyEmoji(message.text) ? "text emoji" : "text");
       text.append(formatted(message.text));
       bubble.append(text);
     }
-    const meta = tag("span", "meta");
-    const time = tag(
+    const meta = make("span", "meta");
+    const time = make(
       "time",
       "",
       at.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" }),
@@ -152,11 +153,11 @@ export class ChatView {
 
   // As on WhatsApp, the buttons of an old message can still be tapped.
   #choices(choices) {
-    const group = tag("div", "choices");
+    const group = make("div", "choices");
     for (const choice of choices) {
-      const button = tag("button", "choice", choice.title);
+      const button = make("button", "choice", choice.title);
       button.type = "button";
-      if (choice.description) button.append(tag("small", "", choice.description));
+      if (choice.description) button.append(make("small", "", choice.description));
       button.addEventListener("click", () => this.onChoose(choice));
       group.append(button);
     }
@@ -170,7 +171,7 @@ export class ChatView {
   }
 
   #picture(message) {
-    const image = tag("img", "picture");
+    const image = make("img", "picture");
     image.alt = t("Photo");
     const follow = this.isAtEnd();
     image.addEventListener("load", () => {
@@ -184,7 +185,7 @@ export class ChatView {
 
   #file({ content }) {
     const player = { voice: "audio", video: "video" }[content.type];
-    const shown = tag(
+    const shown = make(
       player || "a",
       player ? "player" : "document",
       player ? "" : content.filename || t("File"),
@@ -199,23 +200,16 @@ export class ChatView {
 }
 
 function place(content) {
-  const link = tag("a", "place-card");
+  const link = make("a", "place-card");
   link.href = `https://www.openstreetmap.org/?mlat=${content.latitude}&mlon=${content.longitude}#map=16/${content.latitude}/${content.longitude}`;
   link.target = "_blank";
   link.rel = "noopener noreferrer";
-  const map = tag("span", "map");
+  const map = make("span", "map");
   map.append(icon("pin"));
-  link.append(map, tag("strong", "", content.name || t("Location")));
+  link.append(map, make("strong", "", content.name || t("Location")));
   const where =
     content.address ||
     `${Number(content.latitude).toFixed(5)}, ${Number(content.longitude).toFixed(5)}`;
-  link.append(tag("small", "", where));
+  link.append(make("small", "", where));
   return link;
-}
-
-function tag(name, className, text) {
-  const node = document.createElement(name);
-  if (className) node.className = className;
-  if (text) node.textContent = text;
-  return node;
 }

@@ -26,7 +26,7 @@ from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import PageOf, RequestBody, ResponseBody, read_fields
+from gateway.interface.schemas.common import PageOf, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.whatsapp import SentMessageResponse
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
@@ -113,8 +113,9 @@ class WhatsAppTemplateResponse(ResponseBody):
 
     @classmethod
     def of(cls, template: WhatsAppTemplate) -> "WhatsAppTemplateResponse":
-        return cls(
-            **read_fields(template, cls, but=("buttons", "fields")),
+        return from_attributes(
+            cls,
+            template,
             buttons=list(template.content.buttons),
             fields={slot: template.variable_of(slot) for slot in template.content.slots},
         )

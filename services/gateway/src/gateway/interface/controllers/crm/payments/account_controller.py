@@ -23,7 +23,7 @@ from gateway.interface.schemas.common import (
     RequestBody,
     ResponseBody,
     expected_version,
-    read_fields,
+    from_attributes,
     set_etag,
 )
 from shared.kernel import limits
@@ -91,9 +91,9 @@ class PaymentAccountResponse(ResponseBody):
 
     @classmethod
     def of(cls, account: PaymentAccount, webhook_url: str) -> "PaymentAccountResponse":
-        computed = {"has_webhook_secret", "webhook_url"}
-        return cls(
-            **read_fields(account, cls, but=computed),
+        return from_attributes(
+            cls,
+            account,
             has_webhook_secret=account.webhook_secret_ciphertext is not None,
             webhook_url=webhook_url,
         )
