@@ -23,13 +23,7 @@ from ai_platform.scenarios.staff import Staff, StaffActionFailed
 from commerce_agent.application.ports.payments.stores import SandboxPaymentEnded
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction
 from gateway.application.ports.simulated_phone import SimulatedShop
-from gateway.application.services.whatsapp.simulator import (
-    Location,
-    Photo,
-    SentCart,
-    SimulatedContent,
-    Text,
-)
+from gateway.application.services.whatsapp import simulator
 from shared.inbox import InboxEvent
 from shared.kernel.cart import Cart, CartItem
 from shared.kernel.errors import DomainError
@@ -215,14 +209,14 @@ class ScenarioPlayer:
         self.played.problems += problems
 
 
-def _content(message: ScenarioMessage) -> SimulatedContent:
+def _content(message: ScenarioMessage) -> simulator.SimulatedContent:
     if isinstance(message, ScenarioPhoto):
-        return Photo(b64encode(draw_code(message.photo)).decode(), message.caption)
+        return simulator.Photo(b64encode(draw_code(message.photo)).decode(), message.caption)
     if isinstance(message, CatalogueCart):
         items = tuple(CartItem(sku=sku, quantity=units) for sku, units in message.cart.items())
-        return SentCart(Cart(items=items))
-    return Text(message) if isinstance(message, str) else _location(message)
+        return simulator.SentCart(Cart(items=items))
+    return simulator.Text(message) if isinstance(message, str) else _location(message)
 
 
-def _location(pin: Pin) -> Location:
-    return Location(pin.latitude, pin.longitude, pin.name, pin.address)
+def _location(pin: Pin) -> simulator.Location:
+    return simulator.Location(pin.latitude, pin.longitude, pin.name, pin.address)

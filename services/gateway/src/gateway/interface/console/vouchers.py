@@ -9,14 +9,7 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.voucher_queries import VoucherOverview
-from commerce_agent.domain.entities.voucher import (
-    MAX_USES,
-    BadVoucherCode,
-    BadVoucherDates,
-    BadVoucherLimit,
-    VoucherCodeTaken,
-    VoucherTerms,
-)
+from commerce_agent.domain.entities import voucher
 from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.pricing import MAX_PRODUCTS, BadDiscount, Discount
 from gateway.domain.entities.api_key import Scope
@@ -59,19 +52,19 @@ class VoucherForm(FormModel):
     product: list[ProductId] = Field(default=[], max_length=MAX_PRODUCTS)
     first_day: Day | None = None
     last_day: Day | None = None
-    max_uses: int | None = Field(default=None, ge=1, le=MAX_USES)
-    max_uses_per_customer: int | None = Field(default=None, ge=1, le=MAX_USES)
+    max_uses: int | None = Field(default=None, ge=1, le=voucher.MAX_USES)
+    max_uses_per_customer: int | None = Field(default=None, ge=1, le=voucher.MAX_USES)
     active: bool = False
     public: bool = False
     version: int | None = None
 
-    def terms(self, view: View, old: VoucherTerms | None = None) -> VoucherTerms:
+    def terms(self, view: View, old: voucher.VoucherTerms | None = None) -> voucher.VoucherTerms:
         """Build the terms. A time of day that the API set stays while its day does."""
         first, last = days_of(old, view.zone)
         starts_at = old.starts_at if old and first == self.first_day else None
         ends_at = old.ends_at if old and last == self.last_day else None
-        with errors_on("last_day", BadVoucherDates), errors_on(self.kind, BadDiscount):
-            return VoucherTerms(
+        with errors_on("last_day", voucher.BadVoucherDates), errors_on(self.kind, BadDiscount):
+            return voucher.VoucherTerms(
                 discount=self._discount(view.shop.currency),
                 starts_at=starts_at or _midnight(self.first_day, view.zone),
                 ends_at=ends_at or _midnight(self.last_day, view.zone, days_later=1),
@@ -125,7 +118,7 @@ async def find_products(
 @router.post("")
 async def create_voucher(view: CurrentView, form: Annotated[VoucherForm, Form()]) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    with errors_on("code", BadVoucherCode, VoucherCodeTaken):
+    with errors_on("code", voucher.BadVoucherCode, voucher.VoucherCodeTaken):
         await view.vouchers.create(view.tenant_id, form.code, form.terms(view))
     return done(_("The voucher is ready. Share its code."), go_to="/console/vouchers")
 
@@ -141,7 +134,7 @@ async def update_voucher(
     view: CurrentView, voucher_id: VoucherId, form: Annotated[VoucherForm, Form()]
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    with errors_on("max_uses", BadVoucherLimit):
+    with errors_on("max_uses", voucher.BadVoucherLimit):
         await view.vouchers.change(
             view.tenant_id,
             voucher_id,
@@ -158,7 +151,7 @@ async def delete_voucher(view: CurrentView, voucher_id: VoucherId) -> Response:
     return done(_("Voucher deleted."), go_to="/console/vouchers")
 
 
-def days_of(terms: VoucherTerms | None, zone: ZoneInfo) -> tuple[date | None, date | None]:
+def days_of(terms: voucher.VoucherTerms | None, zone: ZoneInfo) -> tuple[date | None, date | None]:
     """Return the first and the last day on which a voucher is valid."""
     starts_at, ends_at = (terms.starts_at, terms.ends_at) if terms else (None, None)
     return (
@@ -183,7 +176,7 @@ async def _form_page(view: View, overview: VoucherOverview | None) -> Response:
     )
 
 
-def _form_values(view: View, terms: VoucherTerms) -> dict[str, object]:
+def _form_values(view: View, terms: voucher.VoucherTerms) -> dict[str, object]:
     """Return what the fields of `VoucherForm` show for a voucher."""
     discount = terms.discount
     first_day, last_day = days_of(terms, view.zone)

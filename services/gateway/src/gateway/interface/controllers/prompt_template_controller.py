@@ -17,15 +17,7 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
-from gateway.interface.schemas.llm.models import (
-    NewName,
-    PromptTemplateBody,
-    PromptTemplateCreate,
-    PromptTemplateResponse,
-    PublishBody,
-    RenderBody,
-    RenderedTemplateResponse,
-)
+from gateway.interface.schemas.llm import models as schemas
 from llm_worker.domain.entities.prompt_template import PromptTemplate
 from shared.kernel.ids import TenantId
 
@@ -38,11 +30,11 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_prompt_template(
-    body: PromptTemplateCreate,
+    body: schemas.PromptTemplateCreate,
     tenant: Writer,
     templates: Service[PromptTemplates],
     response: Response,
-) -> PromptTemplateResponse:
+) -> schemas.PromptTemplateResponse:
     """Create a prompt template.
 
     It overrides a platform template of the same name. Returns 409 `prompt_template_exists` if you
@@ -58,32 +50,32 @@ async def create_prompt_template(
 @router.get("")
 async def list_prompt_templates(
     tenant: Reader, templates: Service[PromptTemplates], limit: Limit = 50, cursor: Cursor = None
-) -> PageOf[PromptTemplateResponse]:
+) -> PageOf[schemas.PromptTemplateResponse]:
     """List the published prompt templates, sorted by name.
 
     Yours take precedence over the platform's.
     """
     page = await templates.list(tenant, limit=limit, cursor=cursor)
-    return page_of(page, PromptTemplateResponse.of)
+    return page_of(page, schemas.PromptTemplateResponse.of)
 
 
 @router.get("/{name}")
 async def get_prompt_template(
     name: str, tenant: Reader, templates: Service[PromptTemplates], response: Response
-) -> PromptTemplateResponse:
+) -> schemas.PromptTemplateResponse:
     """Get the published version of a prompt template."""
     return _to_response(await templates.get(tenant, name), response)
 
 
 @router.put("/{name}", responses=errors(409, 412))
 async def save_prompt_template(
-    name: NewName,
-    body: PromptTemplateBody,
+    name: schemas.NewName,
+    body: schemas.PromptTemplateBody,
     tenant: Writer,
     templates: Service[PromptTemplates],
     expected: ExpectedVersion,
     response: Response,
-) -> PromptTemplateResponse:
+) -> schemas.PromptTemplateResponse:
     """Save a new version of your prompt template.
 
     Creates the template if it does not exist. Workers use a published version within five seconds.
@@ -118,20 +110,20 @@ async def list_prompt_template_versions(
     templates: Service[PromptTemplates],
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[PromptTemplateResponse]:
+) -> PageOf[schemas.PromptTemplateResponse]:
     """List the versions of a prompt template, newest first."""
     page = await templates.versions(tenant, name, limit=limit, cursor=cursor)
-    return page_of(page, PromptTemplateResponse.of)
+    return page_of(page, schemas.PromptTemplateResponse.of)
 
 
 @router.post("/{name}/publish", responses=errors(409))
 async def publish_prompt_template(
     name: str,
-    body: PublishBody,
+    body: schemas.PublishBody,
     tenant: Writer,
     templates: Service[PromptTemplates],
     response: Response,
-) -> PromptTemplateResponse:
+) -> schemas.PromptTemplateResponse:
     """Publish a version of your prompt template.
 
     Returns 404 `version_not_found` for an unknown version.
@@ -142,7 +134,7 @@ async def publish_prompt_template(
 @router.post("/{name}/rollback", responses=errors(409))
 async def roll_back_prompt_template(
     name: str, tenant: Writer, templates: Service[PromptTemplates], response: Response
-) -> PromptTemplateResponse:
+) -> schemas.PromptTemplateResponse:
     """Roll your prompt template back to the previous version.
 
     Returns 409 `no_earlier_version` if there is none.
@@ -152,17 +144,17 @@ async def roll_back_prompt_template(
 
 @router.post("/{name}/render")
 async def render_prompt_template(
-    name: str, body: RenderBody, tenant: Reader, templates: Service[PromptTemplates]
-) -> RenderedTemplateResponse:
+    name: str, body: schemas.RenderBody, tenant: Reader, templates: Service[PromptTemplates]
+) -> schemas.RenderedTemplateResponse:
     """Render a prompt template with the given variables, as a job would.
 
     Returns 404 `version_not_found` for an unknown version, and 422 `template_values_missing`,
     `template_value_invalid` or `rendered_template_too_long` if the variables do not fit.
     """
     text = await templates.render(tenant, name, body.variables, version=body.version)
-    return RenderedTemplateResponse(text=text)
+    return schemas.RenderedTemplateResponse(text=text)
 
 
-def _to_response(template: PromptTemplate, response: Response) -> PromptTemplateResponse:
+def _to_response(template: PromptTemplate, response: Response) -> schemas.PromptTemplateResponse:
     set_etag(response, template.version)
-    return PromptTemplateResponse.of(template)
+    return schemas.PromptTemplateResponse.of(template)

@@ -9,14 +9,7 @@ from commerce_agent.application.services.returns.return_service import ReturnIte
 from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY
 from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStatus
 from commerce_agent.domain.services.pricing import MAX_FEE
-from commerce_agent.domain.value_objects.ids import (
-    LineId,
-    MessageId,
-    OrderId,
-    ProductId,
-    ReturnId,
-    VariantId,
-)
+from commerce_agent.domain.value_objects import ids
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
 
@@ -24,14 +17,14 @@ Answer = Annotated[str, Field(max_length=limits.RETURN_NOTE, description="Sent t
 
 
 class ReturnItemBody(RequestBody):
-    line_id: LineId
+    line_id: ids.LineId
     quantity: int = Field(default=1, strict=True, ge=1, le=MAX_QUANTITY)
     reason: ReturnReason
     note: str = Field(
         default="", max_length=limits.RETURN_NOTE, description="The customer's words."
     )
-    wanted_variant_id: VariantId | None = Field(default=None, description="Null for a refund.")
-    wanted_product_id: ProductId | None = Field(
+    wanted_variant_id: ids.VariantId | None = Field(default=None, description="Null for a refund.")
+    wanted_product_id: ids.ProductId | None = Field(
         default=None, description="The wanted variant's product, if it is not the line's own."
     )
 
@@ -40,12 +33,12 @@ class ReturnItemBody(RequestBody):
 
 
 class ReturnCreate(RequestBody):
-    order_id: OrderId
+    order_id: ids.OrderId
     items: list[ReturnItemBody] = Field(min_length=1, max_length=MAX_LINES)
 
 
 class ReturnTerms(RequestBody):
-    wanted: dict[LineId, VariantId | None] = Field(
+    wanted: dict[ids.LineId, ids.VariantId | None] = Field(
         default={}, description="By line: another variant than the requested one; null refunds it."
     )
     shipping_fee: int = Field(
@@ -62,7 +55,7 @@ class ReturnEnding(RequestBody):
 
 
 class ReturnArrival(RequestBody):
-    written_off: dict[LineId, Annotated[int, Field(strict=True)]] = Field(
+    written_off: dict[ids.LineId, Annotated[int, Field(strict=True)]] = Field(
         default={}, description="By line: the units that cannot be sold again."
     )
 
@@ -79,22 +72,22 @@ class ReturnPolicyBody(RequestBody):
 
 
 class ReturnableResponse(ResponseBody):
-    line_id: LineId
+    line_id: ids.LineId
     quantity: int
 
 
 class WantedItemResponse(ResponseBody):
-    product_id: ProductId
-    variant_id: VariantId
+    product_id: ids.ProductId
+    variant_id: ids.VariantId
     sku: str
     name: str
     unit_price: int = Field(description="In minor units, before discounts.")
 
 
 class ReturnLineResponse(ResponseBody):
-    line_id: LineId
-    product_id: ProductId
-    variant_id: VariantId
+    line_id: ids.LineId
+    product_id: ids.ProductId
+    variant_id: ids.VariantId
     name: str
     quantity: int
     reason: ReturnReason
@@ -114,15 +107,15 @@ class ReturnAmountsResponse(ResponseBody):
 
 
 class ReturnResponse(ResponseBody):
-    id: ReturnId
+    id: ids.ReturnId
     status: ReturnStatus
-    order_id: OrderId
+    order_id: ids.OrderId
     is_late: bool
     lines: list[ReturnLineResponse]
-    photo_ids: list[MessageId]
+    photo_ids: list[ids.MessageId]
     answer: str
     amounts: ReturnAmountsResponse | None = Field(description="Null until it is approved.")
-    replacement_id: OrderId | None
+    replacement_id: ids.OrderId | None
     requested_by: str
     created_at: datetime
     received_at: datetime | None

@@ -17,15 +17,7 @@ from commerce_agent.domain.entities.ticket import (
 )
 from commerce_agent.domain.entities.ticket_board import Column
 from commerce_agent.domain.entities.ticket_template import TemplateDraft, TicketTemplate
-from commerce_agent.domain.value_objects.ids import (
-    BoardId,
-    CustomerId,
-    OrderId,
-    PaymentId,
-    TicketId,
-    TicketTemplateId,
-    UserId,
-)
+from commerce_agent.domain.value_objects import ids
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
 from shared.kernel import limits
@@ -51,8 +43,8 @@ class LinksBody(RequestBody):
     """The records that a ticket is linked to. A conversation or order implies its customer."""
 
     conversation_id: ConversationId | None = None
-    customer_id: CustomerId | None = None
-    order_id: OrderId | None = None
+    customer_id: ids.CustomerId | None = None
+    order_id: ids.OrderId | None = None
 
     def links(self) -> TicketLinks:
         return TicketLinks(
@@ -66,8 +58,8 @@ class TicketCreate(LinksBody):
     subject: Subject
     description: Description = ""
     priority: TicketPriority = TicketPriority.NONE
-    board_id: BoardId | None = Field(default=None, description="The default board if left out.")
-    assignee: UserId | None = None
+    board_id: ids.BoardId | None = Field(default=None, description="The default board if left out.")
+    assignee: ids.UserId | None = None
     checklist: Checklist = []
 
     def draft(self) -> TicketDraft:
@@ -87,8 +79,8 @@ class TicketUpdate(RequestBody):
     subject: Subject | None = None
     description: Description | None = None
     priority: TicketPriority | None = None
-    board_id: BoardId | None = None
-    watchers: list[UserId] | None = Field(default=None, max_length=MAX_WATCHERS)
+    board_id: ids.BoardId | None = None
+    watchers: list[ids.UserId] | None = Field(default=None, max_length=MAX_WATCHERS)
     checklist: Checklist | None = None
 
     def wanted(self) -> TicketChanges:
@@ -103,7 +95,7 @@ class TicketUpdate(RequestBody):
 
 
 class Assignment(RequestBody):
-    assignee: UserId | None = Field(description="Null removes the assignee.")
+    assignee: ids.UserId | None = Field(description="Null removes the assignee.")
 
 
 class TicketMove(RequestBody):
@@ -111,7 +103,7 @@ class TicketMove(RequestBody):
 
     status: TicketStatus | None = None
     column: Name | None = None
-    after: TicketId | None = Field(
+    after: ids.TicketId | None = Field(
         default=None, description="Place it directly after this ticket. If omitted, at the top."
     )
     tell_customer: bool = Field(
@@ -140,9 +132,9 @@ class ChecklistItemResponse(ResponseBody):
 
 class TicketLinksResponse(ResponseBody):
     conversation_id: ConversationId | None
-    customer_id: CustomerId | None
-    order_id: OrderId | None
-    payment_id: PaymentId | None
+    customer_id: ids.CustomerId | None
+    order_id: ids.OrderId | None
+    payment_id: ids.PaymentId | None
 
 
 class SlaTimerResponse(ResponseBody):
@@ -154,15 +146,15 @@ class SlaTimerResponse(ResponseBody):
 
 
 class TicketResponse(ResponseBody):
-    id: TicketId
+    id: ids.TicketId
     number: int
     subject: str
     description: str
     status: TicketStatus
     priority: TicketPriority
-    board_id: BoardId
-    assignee: UserId | None
-    watchers: list[UserId]
+    board_id: ids.BoardId
+    assignee: ids.UserId | None
+    watchers: list[ids.UserId]
     checklist: list[ChecklistItemResponse]
     links: TicketLinksResponse
     first_reply: SlaTimerResponse | None = Field(description="Null if there is no SLA target.")
@@ -230,7 +222,7 @@ class ColumnResponse(ResponseBody):
 
 
 class BoardResponse(ResponseBody):
-    id: BoardId
+    id: ids.BoardId
     name: str
     columns: list[ColumnResponse]
     is_default: bool
@@ -245,7 +237,7 @@ class TemplateBody(RequestBody):
     subject: Subject
     description: Description = ""
     priority: TicketPriority = TicketPriority.NONE
-    board_id: BoardId | None = None
+    board_id: ids.BoardId | None = None
     checklist: list[Subject] = Field(default=[], max_length=MAX_CHECKLIST_ITEMS)
 
     def content(self) -> TemplateDraft:
@@ -254,12 +246,12 @@ class TemplateBody(RequestBody):
 
 
 class TicketTemplateResponse(ResponseBody):
-    id: TicketTemplateId
+    id: ids.TicketTemplateId
     name: str
     subject: str
     description: str
     priority: TicketPriority
-    board_id: BoardId | None
+    board_id: ids.BoardId | None
     checklist: list[str]
     created_at: datetime
     version: int

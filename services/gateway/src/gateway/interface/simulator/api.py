@@ -10,21 +10,8 @@ from gateway.application.services.whatsapp.simulator import NoSuchPhone
 from gateway.crm.dependencies import get_container
 from gateway.interface.errors import errors
 from gateway.interface.http.files import file_response
+from gateway.interface.schemas import simulator as schemas
 from gateway.interface.schemas.common import from_attributes
-from gateway.interface.schemas.simulator import (
-    ChatResponse,
-    CustomerBody,
-    MarkedReadResponse,
-    MessageBody,
-    ReplyResponse,
-    ShopResponse,
-    SimulatorCatalogueResponse,
-    SimulatorCustomerResponse,
-    SimulatorCustomersResponse,
-    SimulatorInfoResponse,
-    SimulatorMessageResponse,
-    SimulatorSentResponse,
-)
 from gateway.interface.simulator.access import MaybeCaller, Shop, Simulator, is_open
 from gateway.interface.simulator.delivery import Delivery
 from gateway.interface.simulator.events import CHANGED, topic
@@ -50,7 +37,7 @@ Address = Annotated[ChatAddress, Depends(validate_address)]
 @router.get("/info")
 async def get_info(
     request: Request, caller: MaybeCaller, simulator: Simulator
-) -> SimulatorInfoResponse:
+) -> schemas.SimulatorInfoResponse:
     """List the shops that have a simulator.
 
     Local requests that need no key see all of them; an API key sees only its own.
@@ -60,15 +47,15 @@ async def get_info(
         for shop in await simulator.shops()
         if caller is None or shop.tenant_id == caller.tenant_id
     ]
-    return SimulatorInfoResponse(
-        open=is_open(request), tenants=[ShopResponse.of(shop) for shop in shops]
+    return schemas.SimulatorInfoResponse(
+        open=is_open(request), tenants=[schemas.ShopResponse.of(shop) for shop in shops]
     )
 
 
 @router.get("/tenants/{tenant}/catalogue")
 async def list_catalogue(
     request: Request, shop: Shop, search: Annotated[str, Query(max_length=limits.SEARCH)] = ""
-) -> SimulatorCatalogueResponse:
+) -> schemas.SimulatorCatalogueResponse:
     """List variants on sale, as a customer sees them in the shop's WhatsApp catalogue."""
     found = await get_container(request).catalogue_search.search(shop.tenant_id, search, limit=30)
     items = [
@@ -76,20 +63,20 @@ async def list_catalogue(
         for product in found.products
         for each in product.variants
     ]
-    return SimulatorCatalogueResponse.model_validate({"data": items})
+    return schemas.SimulatorCatalogueResponse.model_validate({"data": items})
 
 
 @router.get("/tenants/{tenant}/customers")
-async def list_customers(shop: Shop, simulator: Simulator) -> SimulatorCustomersResponse:
+async def list_customers(shop: Shop, simulator: Simulator) -> schemas.SimulatorCustomersResponse:
     """List the simulated customers, most recently active first."""
     customers = await simulator.customers(shop)
-    return SimulatorCustomersResponse(data=[_customer(customer) for customer in customers])
+    return schemas.SimulatorCustomersResponse(data=[_customer(customer) for customer in customers])
 
 
 @router.post("/tenants/{tenant}/customers", status_code=201)
 async def add_customer(
-    body: CustomerBody, shop: Shop, simulator: Simulator
-) -> SimulatorCustomerResponse:
+    body: schemas.CustomerBody, shop: Shop, simulator: Simulator
+) -> schemas.SimulatorCustomerResponse:
     """Create a simulated customer, or return the existing one with this number.
 
     Returns 422 `bad_phone` for an invalid number.
@@ -103,12 +90,12 @@ async def list_messages(
     address: Address,
     simulator: Simulator,
     after: Annotated[str | None, Query(max_length=limits.MESSAGE_ID)] = None,
-) -> ChatResponse:
+) -> schemas.ChatResponse:
     """List a simulated chat's latest 200 messages, oldest first."""
     chat = await simulator.chat(shop, address, after=after)
-    return ChatResponse(
+    return schemas.ChatResponse(
         data=[
-            SimulatorMessageResponse.of(message, _file_url(shop.slug, message))
+            schemas.SimulatorMessageResponse.of(message, _file_url(shop.slug, message))
             for message in chat.messages
         ],
         owner=chat.owner,
@@ -117,13 +104,13 @@ async def list_messages(
 
 @router.post("/tenants/{tenant}/customers/{address}/messages", status_code=202)
 async def send_message(
-    body: MessageBody,
+    body: schemas.MessageBody,
     request: Request,
     shop: Shop,
     address: Address,
     simulator: Simulator,
     deliver: Delivery,
-) -> SimulatorSentResponse:
+) -> schemas.SimulatorSentResponse:
     """Send a message as a simulated customer.
 
     It goes through the same webhook that WAHA uses. Returns 404 `no_such_phone` for an unknown
@@ -132,26 +119,26 @@ async def send_message(
     """
     native_id = await simulator.send(shop, address, body.sent(), deliver)
     await get_container(request).cache.publish(topic(shop, address), CHANGED)
-    return SimulatorSentResponse(native_id=native_id)
+    return schemas.SimulatorSentResponse(native_id=native_id)
 
 
 @router.get("/tenants/{tenant}/customers/{address}/messages/{native_id}/answer")
 async def get_reply(
     native_id: str, shop: Shop, address: Address, simulator: Simulator
-) -> ReplyResponse:
+) -> schemas.ReplyResponse:
     """Get the reply to a simulated message, with the delivery state of each part.
 
     Returns 404 `no_such_phone` for an unknown message.
     """
-    return ReplyResponse.model_validate(await simulator.answer(shop, address, native_id))
+    return schemas.ReplyResponse.model_validate(await simulator.answer(shop, address, native_id))
 
 
 @router.post("/tenants/{tenant}/customers/{address}/seen")
 async def mark_messages_read(
     shop: Shop, address: Address, simulator: Simulator, deliver: Delivery
-) -> MarkedReadResponse:
+) -> schemas.MarkedReadResponse:
     """Mark the shop's messages in a simulated chat as read, and send read receipts."""
-    return MarkedReadResponse(seen=await simulator.mark_read(shop, address, deliver))
+    return schemas.MarkedReadResponse(seen=await simulator.mark_read(shop, address, deliver))
 
 
 @router.get(
@@ -180,7 +167,7 @@ def _file_url(tenant: str, message: PhoneMessage) -> Mapping[str, str]:
     return {"url": f"/simulator/api/tenants/{tenant}/media/{message.native_id}"}
 
 
-def _customer(customer: SimulatedCustomer) -> SimulatorCustomerResponse:
+def _customer(customer: SimulatedCustomer) -> schemas.SimulatorCustomerResponse:
     return from_attributes(
-        SimulatorCustomerResponse, customer, phone=phone_of(customer.address) or ""
+        schemas.SimulatorCustomerResponse, customer, phone=phone_of(customer.address) or ""
     )

@@ -19,21 +19,13 @@ from gateway.application.ports.auth import Account, LoginAttempt, Membership, Se
 from gateway.application.services.auth.one_time_codes import OneTimeCodes
 from gateway.application.services.auth.passwords import Passwords
 from gateway.application.ttl_cache import TtlCache
+from gateway.domain.entities import staff
 from gateway.domain.entities.api_key import Caller
 from gateway.domain.entities.second_factor import (
     CodeRequired,
     SignInExpired,
     WrongCode,
     WrongLoginCode,
-)
-from gateway.domain.entities.staff import (
-    ROLE_SCOPES,
-    NoShop,
-    PasswordNotSet,
-    TooManyLogins,
-    WrongLogin,
-    WrongPassword,
-    check_password,
 )
 from shared.kernel.audit_actor import acting_as, current_actor, member_actor
 from shared.kernel.clock import utc_now
@@ -137,8 +129,8 @@ class StaffLogin:
         )
         try:
             return await self._verify(given, client)
-        except WrongLogin:
-            raise WrongPassword from None
+        except staff.WrongLogin:
+            raise staff.WrongPassword from None
         except (CodeRequired, WrongLoginCode):
             raise WrongCode from None
 
@@ -158,10 +150,10 @@ class StaffLogin:
             BadPassword: the new password is not acceptable.
             WrongPassword, TooManyLogins: the current one is checked and limited as a sign-in is.
         """
-        check_password(new)
+        staff.check_password(new)
         membership = await self.reauthenticate(session, current, client=client)
         if not await self._store.replace_password(membership, await self._passwords.hash(new)):
-            raise WrongPassword
+            raise staff.WrongPassword
         self.clear_cache()
 
     async def set_language(self, session: Session, language: Language | None) -> None:
@@ -203,7 +195,7 @@ class StaffLogin:
 
     async def _open_session(self, membership: Membership) -> SignedIn:
         if membership.password_hash is None:
-            raise PasswordNotSet
+            raise staff.PasswordNotSet
         token = secrets.token_urlsafe(32)
         with acting_as(member_actor(membership.user_id, membership.name)):
             session = await self._store.begin(
@@ -214,8 +206,8 @@ class StaffLogin:
                 without_code=not membership.has_second_factor,
             )
         if session is None:
-            await self._store.record_failure(membership, NoShop.code)
-            raise NoShop
+            await self._store.record_failure(membership, staff.NoShop.code)
+            raise staff.NoShop
         return SignedIn(session=session, token=token)
 
     async def _verify(self, given: _Credentials, client: str | None) -> Membership:
@@ -236,7 +228,7 @@ class StaffLogin:
             except CodeRequired:
                 await self._store.throttle.refund(attempt, reset=False)
                 raise
-            except (TooManyLogins, WrongLogin, WrongLoginCode) as error:
+            except (staff.TooManyLogins, staff.WrongLogin, WrongLoginCode) as error:
                 _log_failure(attempt, error.code)
                 raise
             reset = _opens_all_shops(account, membership, with_code=given.code is not None)
@@ -252,12 +244,12 @@ class StaffLogin:
             return tried[0]
         try:
             return await self._match(account, given.password, given.tenant)
-        except WrongLogin:
+        except staff.WrongLogin:
             # Any shop can add any address as a member, and must not learn where its owner is.
             actor = current_actor() if len(tried) == 1 else replace(current_actor(), address=None)
             with acting_as(actor):
                 for membership in tried:
-                    await self._store.record_failure(membership, WrongPassword.code)
+                    await self._store.record_failure(membership, staff.WrongPassword.code)
             raise
 
     async def _check_code(self, membership: Membership, code: str | None) -> None:
@@ -299,7 +291,7 @@ class StaffLogin:
         for password_hash, membership in candidates.items():
             if await self._passwords.fits(password, password_hash):
                 return membership
-        raise WrongLogin
+        raise staff.WrongLogin
 
     def _hmac(self, purpose: str, value: str) -> bytes:
         message = f"{purpose} {value}".encode(errors="replace")
@@ -338,7 +330,7 @@ def caller_of(session: Session) -> Caller:
         name=session.name,
         tenant_id=session.tenant_id,
         tenant_slug=session.tenant_slug,
-        scopes=ROLE_SCOPES[session.role],
+        scopes=staff.ROLE_SCOPES[session.role],
         member_id=session.user_id,
         viewer=None if sees_all else me,
         denied_rights=denied,

@@ -12,14 +12,7 @@ from pydantic import Field
 from commerce_agent.application.ports.custom_tools import ToolFailure
 from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from commerce_agent.domain.services.custom_tools import BadToolArguments, BadToolSchema
-from commerce_agent.domain.value_objects.custom_tool import (
-    DEFAULT_TIMEOUT_SECONDS,
-    BadLinkHost,
-    BadToolAuth,
-    BadToolName,
-    BadToolUrl,
-    ToolNameTaken,
-)
+from commerce_agent.domain.value_objects import custom_tool
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
@@ -52,7 +45,7 @@ class ToolForm(FormModel):
     description: str = Field(min_length=1, max_length=limits.TOOL_DESCRIPTION)
     url: str = Field(max_length=limits.URL)
     parameters: str = Field(default='{"type": "object"}', max_length=limits.TOOL_JSON)
-    timeout_seconds: TimeoutSeconds = DEFAULT_TIMEOUT_SECONDS
+    timeout_seconds: TimeoutSeconds = custom_tool.DEFAULT_TIMEOUT_SECONDS
     active: bool = False
     auth_header: str = Field(default="", max_length=limits.HEADER)
     auth_value: str = Field(default="", max_length=limits.TOOL_CREDENTIAL)
@@ -159,11 +152,11 @@ async def delete_tool(
 @contextmanager
 def _errors_on_fields() -> Iterator[None]:
     with (
-        errors_on("name", BadToolName, ToolNameTaken),
-        errors_on("url", BadToolUrl),
+        errors_on("name", custom_tool.BadToolName, custom_tool.ToolNameTaken),
+        errors_on("url", custom_tool.BadToolUrl),
         errors_on("parameters", BadToolSchema),
-        errors_on("auth_header", BadToolAuth),
-        errors_on("link_hosts", BadLinkHost),
+        errors_on("auth_header", custom_tool.BadToolAuth),
+        errors_on("link_hosts", custom_tool.BadLinkHost),
     ):
         yield
 

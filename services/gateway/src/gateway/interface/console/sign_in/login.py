@@ -9,19 +9,8 @@ from gateway.application.services.auth.login import SignedIn
 from gateway.domain.entities.second_factor import CodeRequired, SignInExpired, WrongLoginCode
 from gateway.domain.entities.staff import NoShop, PasswordNotSet, TooManyLogins, WrongLogin
 from gateway.interface.console.view import Services
+from gateway.interface.http import console_session
 from gateway.interface.http.audit_actor import attribute_to_visitor
-from gateway.interface.http.console_session import (
-    LOGIN,
-    RETURN_COOKIE,
-    CsrfCheckFailed,
-    CurrentSession,
-    client_address_of,
-    cookie_name,
-    delete_session_cookie,
-    may_sign_in,
-    return_path,
-    set_session_cookie,
-)
 from gateway.interface.http.origin import origin_of
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.errors import error_message
@@ -40,16 +29,16 @@ async def console_home() -> Response:
     return RedirectResponse(HOME, status_code=303)
 
 
-@router.get(LOGIN, dependencies=PUBLIC)
+@router.get(console_session.LOGIN, dependencies=PUBLIC)
 async def login_page(request: Request, shop: str = "", password_changed: bool = False) -> Response:
     """Render the login page. Signing in from another machine requires TLS."""
     return await _login_form(request, shop=shop[: limits.SLUG], password_changed=password_changed)
 
 
-@router.post(LOGIN, dependencies=PUBLIC)
+@router.post(console_session.LOGIN, dependencies=PUBLIC)
 async def sign_in(request: Request) -> Response:
     """Check the password, then the code if the member needs one, and set the session cookie."""
-    if not may_sign_in(request):
+    if not console_session.may_sign_in(request):
         return await _login_form(request)
     check_origin(request)
     form = await read_form(request)
@@ -74,21 +63,22 @@ async def sign_in(request: Request) -> Response:
             )
         response.status_code = 429 if isinstance(error, TooManyLogins) else 403
         return response
-    response = RedirectResponse(return_path(request) or HOME, status_code=303)
-    if RETURN_COOKIE in request.cookies:
-        response.delete_cookie(RETURN_COOKIE)
+    response = RedirectResponse(console_session.return_path(request) or HOME, status_code=303)
+    if console_session.RETURN_COOKIE in request.cookies:
+        response.delete_cookie(console_session.RETURN_COOKIE)
     seconds = (signed_in.session.ends_at - utc_now()).total_seconds()
-    set_session_cookie(request, response, signed_in.token, int(seconds))
+    console_session.set_session_cookie(request, response, signed_in.token, int(seconds))
     return response
 
 
 @router.post("/console/logout")
-async def sign_out(request: Request, desk: CurrentSession) -> Response:
+async def sign_out(request: Request, desk: console_session.CurrentSession) -> Response:
     """Revoke the session and delete its cookie."""
-    await Services(request).login.sign_out(request.cookies[cookie_name(request)])
+    await Services(request).login.sign_out(request.cookies[console_session.cookie_name(request)])
     slug = quote(desk.session.tenant_slug)
-    response = Response(status_code=204, headers={"hx-redirect": f"{LOGIN}?shop={slug}"})
-    delete_session_cookie(request, response)
+    login_page = f"{console_session.LOGIN}?shop={slug}"
+    response = Response(status_code=204, headers={"hx-redirect": login_page})
+    console_session.delete_session_cookie(request, response)
     return response
 
 
@@ -101,7 +91,7 @@ async def read_form(request: Request) -> dict[str, str]:
 
 async def _check_credentials(request: Request, form: dict[str, str]) -> SignedIn:
     attribute_to_visitor(request)
-    login, client = Services(request).login, client_address_of(request)
+    login, client = Services(request).login, console_session.client_address_of(request)
     email, shop = form.get("email", ""), form.get("shop", "")
     if "ticket" in form:
         return await login.finish_sign_in(
@@ -131,7 +121,7 @@ async def _login_form(
     has_demo = settings.demo_enabled and not settings.is_public
     return page(
         "console/login.html",
-        open=may_sign_in(request),
+        open=console_session.may_sign_in(request),
         email=email,
         shop=shop,
         problem=problem,
@@ -146,4 +136,4 @@ def check_origin(request: Request) -> None:
     # behind a proxy that does not pass the Host header on, only PUBLIC_BASE_URL names the origin
     public = origin_of(Services(request).settings.http.base_url)
     if request.headers.get("origin") not in (None, public, f"http://{host}", f"https://{host}"):
-        raise CsrfCheckFailed
+        raise console_session.CsrfCheckFailed

@@ -10,13 +10,7 @@ from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.custom_tools import (
-    CustomToolBody,
-    CustomToolResponse,
-    NewCustomToolResponse,
-    ToolTrialBody,
-    ToolTrialResponse,
-)
+from gateway.interface.schemas import custom_tools as schemas
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -30,15 +24,15 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.WEBHOOKS_WRITE))]
 @router.get("")
 async def list_custom_tools(
     tenant: Reader, tools: Service[CustomToolService]
-) -> list[CustomToolResponse]:
+) -> list[schemas.CustomToolResponse]:
     """List the shop's tools, oldest first."""
-    return [CustomToolResponse.of(tool) for tool in await tools.list(tenant)]
+    return [schemas.CustomToolResponse.of(tool) for tool in await tools.list(tenant)]
 
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_custom_tool(
-    body: CustomToolBody, tenant: Writer, tools: Service[CustomToolService]
-) -> NewCustomToolResponse:
+    body: schemas.CustomToolBody, tenant: Writer, tools: Service[CustomToolService]
+) -> schemas.NewCustomToolResponse:
     """Give the agent a tool.
 
     The signing secret is shown only in this response. Returns 409 `tool_name_taken` or
@@ -46,24 +40,24 @@ async def create_custom_tool(
     `bad_link_host`.
     """
     secret, tool = await tools.create(tenant, body.definition(), auth_value=body.auth_value)
-    return NewCustomToolResponse.of(tool, secret=secret)
+    return schemas.NewCustomToolResponse.of(tool, secret=secret)
 
 
 @router.get("/{tool_id}")
 async def get_custom_tool(
     tool_id: UUID, tenant: Reader, tools: Service[CustomToolService]
-) -> CustomToolResponse:
+) -> schemas.CustomToolResponse:
     """Get a tool."""
-    return CustomToolResponse.of(await tools.get(tenant, tool_id))
+    return schemas.CustomToolResponse.of(await tools.get(tenant, tool_id))
 
 
 @router.put("/{tool_id}", responses=errors(409))
 async def replace_custom_tool(
-    tool_id: UUID, body: CustomToolBody, tenant: Writer, tools: Service[CustomToolService]
-) -> CustomToolResponse:
+    tool_id: UUID, body: schemas.CustomToolBody, tenant: Writer, tools: Service[CustomToolService]
+) -> schemas.CustomToolResponse:
     """Replace a tool. A saved `auth_value` is kept unless the URL's host changes."""
     tool = await tools.update(tenant, tool_id, body.definition(), auth_value=body.auth_value)
-    return CustomToolResponse.of(tool)
+    return schemas.CustomToolResponse.of(tool)
 
 
 @router.delete("/{tool_id}", status_code=204, responses=errors(409))
@@ -77,19 +71,19 @@ async def delete_custom_tool(
 @router.post("/{tool_id}/rotate-secret", responses=errors(409))
 async def rotate_custom_tool_secret(
     tool_id: UUID, tenant: Writer, tools: Service[CustomToolService]
-) -> NewCustomToolResponse:
+) -> schemas.NewCustomToolResponse:
     """Issue a new signing secret. Calls are signed with the old one too for 24 hours."""
     secret, tool = await tools.rotate_secret(tenant, tool_id)
-    return NewCustomToolResponse.of(tool, secret=secret)
+    return schemas.NewCustomToolResponse.of(tool, secret=secret)
 
 
 @router.post("/{tool_id}/try")
 async def try_custom_tool(
-    tool_id: UUID, body: ToolTrialBody, tenant: Writer, caller: Service[CustomToolCaller]
-) -> ToolTrialResponse:
+    tool_id: UUID, body: schemas.ToolTrialBody, tenant: Writer, caller: Service[CustomToolCaller]
+) -> schemas.ToolTrialResponse:
     """Call the tool as a test, without a customer.
 
     A failure of the endpoint is reported with status 200. Returns 422 `bad_tool_arguments` if the
     arguments do not match the schema.
     """
-    return ToolTrialResponse.of(await caller.try_out(tenant, tool_id, body.arguments))
+    return schemas.ToolTrialResponse.of(await caller.try_out(tenant, tool_id, body.arguments))
