@@ -11,9 +11,9 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -30,7 +30,6 @@ router = APIRouter(prefix="/v1/agent-configs", tags=["models"], route_class=ApiR
 
 Reader = Annotated[TenantId | None, Depends(CallerTenantOrPlatform(Scope.MODELS_READ))]
 Writer = Annotated[TenantId | None, Depends(CallerTenantOrPlatform(Scope.MODELS_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.get("")

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Container
 from typing import Annotated, Any, ClassVar, Generic, Literal, TypeVar
 
-from fastapi import Header, Query, Response
+from fastapi import Depends, Header, Query, Response
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_validator
 
 from commerce_agent.application.queries.page import Page
@@ -156,3 +156,6 @@ def expected_version(
     if match is None:
         raise VersionConflict
     return int(match[1])
+
+
+ExpectedVersion = Annotated[int | None, Depends(expected_version)]

@@ -30,12 +30,12 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     MoneyAmount,
     PageOf,
     RequestBody,
     ResponseBody,
-    expected_version,
     page_of,
     read_fields,
     set_etag,
@@ -287,7 +287,7 @@ async def replace_broadcast(
     body: BroadcastBody,
     tenant: Writer,
     broadcasts: Service[BroadcastServices],
-    expected: Annotated[int | None, Depends(expected_version)],
+    expected: ExpectedVersion,
     response: Response,
 ) -> BroadcastResponse:
     """Replace the settings. Returns 409 `broadcast_status_conflict` once it has started."""

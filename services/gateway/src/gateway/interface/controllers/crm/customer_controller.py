@@ -20,12 +20,12 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     MoneyAmount,
     PageOf,
     RequestBody,
     ResponseBody,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -171,7 +171,7 @@ async def update_customer(
     tenant: Writer,
     customers: Service[CustomerService],
     listed: Service[CustomerQueries],
-    expected: Annotated[int | None, Depends(expected_version)],
+    expected: ExpectedVersion,
     response: Response,
 ) -> CustomerRow:
     """Update a customer's profile. The customer's chats move to a new `phone`.

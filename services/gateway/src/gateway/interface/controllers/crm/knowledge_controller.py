@@ -15,9 +15,9 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_body
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
-    expected_version,
     page_of,
     require_digits,
     set_etag,
@@ -43,7 +43,6 @@ router = APIRouter(
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.KNOWLEDGE_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.KNOWLEDGE_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 _FILE = file_body(
     "application/pdf",
     "application/vnd.openxmlformats-officedocument.wordprocessingml.document",

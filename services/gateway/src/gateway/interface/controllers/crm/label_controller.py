@@ -12,7 +12,7 @@ from gateway.crm.dependencies import CallerTenant, CurrentCaller, PathTenant, Se
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import PageOf, expected_version, set_etag
+from gateway.interface.schemas.common import ExpectedVersion, PageOf, set_etag
 from gateway.interface.schemas.helpdesk.labels import (
     AppliedLabelResponse,
     BatchApply,
@@ -34,7 +34,6 @@ Reader = Annotated[TenantId, Depends(PathTenant(Scope.DESK_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.DESK_WRITE))]
 ConversationReader = Annotated[TenantId, Depends(CallerTenant(Scope.CONVERSATIONS_READ))]
 ConversationWriter = Annotated[TenantId, Depends(CallerTenant(Scope.CONVERSATIONS_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post(

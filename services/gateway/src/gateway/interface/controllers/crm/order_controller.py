@@ -23,9 +23,9 @@ from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -54,7 +54,6 @@ router = APIRouter(
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", response_model=OrderResponse)

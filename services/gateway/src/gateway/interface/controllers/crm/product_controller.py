@@ -30,9 +30,9 @@ from gateway.interface.schemas.catalogue import (
 )
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -47,7 +47,6 @@ router = APIRouter(
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_WRITE))]
 StockWriter = Annotated[TenantId, Depends(PathTenant(Scope.STOCK_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, response_model=ProductResponse, responses=errors(409))

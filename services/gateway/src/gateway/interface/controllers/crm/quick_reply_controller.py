@@ -16,11 +16,11 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
     RequestBody,
     ResponseBody,
-    expected_version,
     from_attributes,
     page_of,
     set_etag,
@@ -103,7 +103,6 @@ router = APIRouter(
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.DESK_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.DESK_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, responses=errors(409))

@@ -18,9 +18,9 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_response
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -152,7 +152,7 @@ async def approve_return(
     tenant: Writer,
     caller: CurrentCaller,
     returns: Returns,
-    expected: Annotated[int | None, Depends(expected_version)],
+    expected: ExpectedVersion,
 ) -> Return:
     """Approve a request: reserve the wanted variants and ask the customer for the parcel.
 

@@ -21,11 +21,11 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
     RequestBody,
     ResponseBody,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -114,7 +114,6 @@ router = APIRouter(prefix="/v1/crm/tenants", tags=["tenants"], route_class=ApiRo
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, response_model=TenantResponse, responses=errors(409))

@@ -21,12 +21,12 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     MoneyAmount,
     PageOf,
     RequestBody,
     ResponseBody,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -157,7 +157,6 @@ router = APIRouter(
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, responses=errors(409))

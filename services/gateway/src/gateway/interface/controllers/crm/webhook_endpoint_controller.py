@@ -15,9 +15,9 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -80,7 +80,7 @@ async def update_endpoint(
     body: EndpointUpdate,
     tenant: Writer,
     endpoints: Service[WebhookEndpoints],
-    expected: Annotated[int | None, Depends(expected_version)],
+    expected: ExpectedVersion,
     response: Response,
 ) -> EndpointRow:
     """Update a webhook endpoint.

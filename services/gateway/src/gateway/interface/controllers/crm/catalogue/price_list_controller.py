@@ -14,11 +14,11 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
+    ExpectedVersion,
     MoneyAmount,
     PageOf,
     RequestBody,
     ResponseBody,
-    expected_version,
     set_etag,
 )
 from shared.kernel import limits
@@ -102,7 +102,6 @@ router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["products"], rout
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_WRITE))]
 CustomerReader = Annotated[TenantId, Depends(PathTenant(Scope.CUSTOMERS_READ))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("/price-lists", status_code=201, responses=errors(409))

@@ -21,9 +21,9 @@ from gateway.interface.schemas.channels import (
 )
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -35,7 +35,6 @@ router = APIRouter(
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, responses=errors(409))

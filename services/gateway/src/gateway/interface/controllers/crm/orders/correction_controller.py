@@ -22,12 +22,7 @@ from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import (
-    MoneyAmount,
-    RequestBody,
-    ResponseBody,
-    expected_version,
-)
+from gateway.interface.schemas.common import ExpectedVersion, MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.options import Options
 from gateway.interface.schemas.orders import LocationBody, OrderResponse
 from gateway.interface.schemas.pricing import ShippingFeeBody, minor_units
@@ -39,7 +34,6 @@ router = APIRouter(
 )
 
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 _ERRORS = errors(409, 412, 503)
 
 

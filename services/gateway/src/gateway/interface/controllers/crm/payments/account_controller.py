@@ -19,10 +19,10 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.common import (
+    ExpectedVersion,
     PageOf,
     RequestBody,
     ResponseBody,
-    expected_version,
     from_attributes,
     set_etag,
 )
@@ -114,7 +114,6 @@ router = APIRouter(
 
 Reader = Annotated[TenantId, Depends(CallerTenant(Scope.PAYMENT_ACCOUNTS_READ))]
 Writer = Annotated[TenantId, Depends(CallerTenant(Scope.PAYMENT_ACCOUNTS_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, responses=errors(409))

@@ -17,9 +17,9 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -41,7 +41,6 @@ router = APIRouter(prefix="/v1/crm", tags=["tickets"], route_class=ApiRoute)
 Reader = Annotated[TenantId, Depends(CallerTenant(Scope.TICKETS_READ))]
 TicketWriter = Annotated[TenantId, Depends(CallerTenant(Scope.TICKETS_WRITE))]
 Writer = Annotated[TenantId, Depends(CallerTenant(Scope.DESK_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("/ticket-boards", status_code=201, response_model=BoardResponse, responses=errors(409))

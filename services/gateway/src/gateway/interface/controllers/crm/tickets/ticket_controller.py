@@ -16,9 +16,9 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
+    ExpectedVersion,
     Limit,
     PageOf,
-    expected_version,
     page_of,
     set_etag,
 )
@@ -39,7 +39,6 @@ router = APIRouter(prefix="/v1/crm/tickets", tags=["tickets"], route_class=ApiRo
 
 Reader = Annotated[TenantId, Depends(CallerTenant(Scope.TICKETS_READ))]
 Writer = Annotated[TenantId, Depends(CallerTenant(Scope.TICKETS_WRITE))]
-ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 
 @router.post("", status_code=201, response_model=TicketResponse)
