@@ -18,22 +18,12 @@ from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_con
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import (
-    Cursor,
-    ExpectedVersion,
-    Limit,
-    MoneyAmount,
-    PageOf,
-    RequestBody,
-    ResponseBody,
-    page_of,
-    set_etag,
-)
+from gateway.interface.schemas import common
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 
-class CustomerCreate(RequestBody):
+class CustomerCreate(common.RequestBody):
     name: str | None = Field(default=None, max_length=limits.NAME)
     phone: str | None = Field(default=None, max_length=limits.PHONE)
     address: str | None = Field(default=None, max_length=limits.ADDRESS)
@@ -52,13 +42,13 @@ class CustomerUpdate(CustomerCreate):
     )
 
 
-class CustomerMerge(RequestBody):
+class CustomerMerge(common.RequestBody):
     """The duplicate customer, which is merged in and then ceases to exist."""
 
     customer_id: CustomerId
 
 
-class CustomerResponse(ResponseBody):
+class CustomerResponse(common.ResponseBody):
     id: CustomerId
     name: str | None
     phone: str | None
@@ -68,7 +58,7 @@ class CustomerResponse(ResponseBody):
     opted_out: bool
     blocked: bool
     total_orders: int = Field(description="Orders that are paid and not refunded.")
-    total_spent: MoneyAmount
+    total_spent: common.MoneyAmount
     is_vip: bool = Field(description="According to the VIP rule in the shop's selling rules.")
     addresses: list[str]
     version: int
@@ -90,15 +80,15 @@ Owner = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 async def list_customers(
     tenant: Reader,
     customers: Service[CustomerQueries],
-    limit: Limit = 50,
-    cursor: Cursor = None,
+    limit: common.Limit = 50,
+    cursor: common.Cursor = None,
     search: Annotated[
         str | None, Query(max_length=limits.SEARCH, description="Part of a name or number.")
     ] = None,
-) -> PageOf[CustomerResponse]:
+) -> common.PageOf[CustomerResponse]:
     """List customers, newest first."""
     page = await customers.list(tenant, limit=limit, cursor=cursor, search=search)
-    return page_of(page, CustomerResponse.model_validate)
+    return common.page_of(page, CustomerResponse.model_validate)
 
 
 @router.post("", status_code=201, response_model=CustomerResponse)
@@ -116,7 +106,7 @@ async def create_customer(
     """
     customer = await customers.create(tenant, **body.model_dump())
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/customers/{customer.id}"
-    set_etag(response, customer.version)
+    common.set_etag(response, customer.version)
     return await listed.get(tenant, customer.id)
 
 
@@ -126,7 +116,7 @@ async def get_customer(
 ) -> CustomerRow:
     """Get a customer."""
     customer = await customers.get(tenant, customer_id)
-    set_etag(response, customer.version)
+    common.set_etag(response, customer.version)
     return customer
 
 
@@ -137,9 +127,9 @@ async def get_customer_timeline(
     tenant: Reader,
     caller: CurrentCaller,
     customers: Service[CustomerQueries],
-    limit: Limit = 50,
-    cursor: Cursor = None,
-) -> PageOf[TimelineEntry]:
+    limit: common.Limit = 50,
+    cursor: common.Cursor = None,
+) -> common.PageOf[TimelineEntry]:
     """List a customer's chats, orders, payments, refunds and tickets, newest first.
 
     Each kind is included only if the caller has the scope to read it.
@@ -153,7 +143,7 @@ async def get_customer_timeline(
         limit=limit,
         cursor=cursor,
     )
-    return page_of(page, lambda entry: entry)
+    return common.page_of(page, lambda entry: entry)
 
 
 def timeline_kinds(caller: Caller) -> frozenset[TimelineKind]:
@@ -171,7 +161,7 @@ async def update_customer(
     tenant: Writer,
     customers: Service[CustomerService],
     listed: Service[CustomerQueries],
-    expected: ExpectedVersion,
+    expected: common.ExpectedVersion,
     response: Response,
 ) -> CustomerRow:
     """Update a customer's profile. The customer's chats move to a new `phone`.
@@ -182,7 +172,7 @@ async def update_customer(
     customer = await customers.update(
         tenant, customer_id, **body.changes(), expected_version=expected
     )
-    set_etag(response, customer.version)
+    common.set_etag(response, customer.version)
     return await listed.get(tenant, customer_id)
 
 
@@ -239,5 +229,5 @@ async def merge_customers(
     ids are the same.
     """
     customer = await customers.merge(tenant, customer_id, body.customer_id)
-    set_etag(response, customer.version)
+    common.set_etag(response, customer.version)
     return await listed.get(tenant, customer_id)

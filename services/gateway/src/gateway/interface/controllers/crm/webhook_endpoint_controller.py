@@ -13,14 +13,7 @@ from gateway.crm.dependencies import CallerTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import (
-    Cursor,
-    ExpectedVersion,
-    Limit,
-    PageOf,
-    page_of,
-    set_etag,
-)
+from gateway.interface.schemas import common
 from gateway.interface.schemas.webhooks import (
     DeliveryResponse,
     DeliveryState,
@@ -60,7 +53,7 @@ async def create_endpoint(
     secret, endpoint = await endpoints.create(
         tenant, url=body.url, events=body.events, description=body.description
     )
-    set_etag(response, endpoint.version)
+    common.set_etag(response, endpoint.version)
     return NewEndpointResponse.of(secret, endpoint)
 
 
@@ -70,7 +63,7 @@ async def get_endpoint(
 ) -> EndpointRow:
     """Get a webhook endpoint with its subscribed events and state."""
     endpoint = await endpoints.get(tenant, endpoint_id)
-    set_etag(response, endpoint.version)
+    common.set_etag(response, endpoint.version)
     return endpoint
 
 
@@ -80,7 +73,7 @@ async def update_endpoint(
     body: EndpointUpdate,
     tenant: Writer,
     endpoints: Service[WebhookEndpoints],
-    expected: ExpectedVersion,
+    expected: common.ExpectedVersion,
     response: Response,
 ) -> EndpointRow:
     """Update a webhook endpoint.
@@ -90,7 +83,7 @@ async def update_endpoint(
     """
     changes = EndpointChanges(**body.changes())
     endpoint = await endpoints.change(tenant, endpoint_id, changes, expected_version=expected)
-    set_etag(response, endpoint.version)
+    common.set_etag(response, endpoint.version)
     return endpoint
 
 
@@ -128,16 +121,16 @@ async def list_endpoint_deliveries(
     tenant: Reader,
     endpoints: Service[WebhookEndpoints],
     deliveries: Service[SqlWebhookDeliveries],
-    limit: Limit = 50,
-    cursor: Cursor = None,
+    limit: common.Limit = 50,
+    cursor: common.Cursor = None,
     state: DeliveryState | None = None,
-) -> PageOf[DeliveryResponse]:
+) -> common.PageOf[DeliveryResponse]:
     """List a webhook endpoint's deliveries, newest first."""
     await endpoints.get(tenant, endpoint_id)
     page = await deliveries.list(
         tenant, endpoint_id=endpoint_id, state=state, limit=limit, cursor=cursor
     )
-    return page_of(page, DeliveryResponse.model_validate)
+    return common.page_of(page, DeliveryResponse.model_validate)
 
 
 @router.post("/{endpoint_id}/replay", status_code=202)

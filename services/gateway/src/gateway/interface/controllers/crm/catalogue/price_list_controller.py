@@ -13,14 +13,7 @@ from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import (
-    ExpectedVersion,
-    MoneyAmount,
-    PageOf,
-    RequestBody,
-    ResponseBody,
-    set_etag,
-)
+from gateway.interface.schemas import common
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -29,12 +22,12 @@ Name = Annotated[str, Field(max_length=limits.PRICE_LIST_NAME, examples=["Resell
 Percentage = Annotated[float, Field(strict=True, ge=0, lt=100, examples=[10])]
 
 
-class SinglePriceBody(RequestBody):
+class SinglePriceBody(common.RequestBody):
     variant_id: VariantId
-    price: MoneyAmount | None = Field(description="Null removes the variant's single price.")
+    price: common.MoneyAmount | None = Field(description="Null removes the variant's single price.")
 
 
-class _WithPrices(RequestBody):
+class _WithPrices(common.RequestBody):
     prices: list[SinglePriceBody] = Field(
         default=[],
         max_length=limits.BULK_ITEMS,
@@ -57,7 +50,7 @@ class PriceListUpdate(_WithPrices):
     percent_off: Percentage | None = None
 
 
-class PriceListSummary(ResponseBody):
+class PriceListSummary(common.ResponseBody):
     id: PriceListId
     name: str
     percent_off: float
@@ -76,24 +69,24 @@ class PriceListSummary(ResponseBody):
         )
 
 
-class SinglePriceResponse(ResponseBody):
+class SinglePriceResponse(common.ResponseBody):
     variant_id: VariantId
     product_id: ProductId
     sku: str
     name: str
-    price: MoneyAmount
-    regular_price: MoneyAmount
+    price: common.MoneyAmount
+    regular_price: common.MoneyAmount
 
 
 class PriceListResponse(PriceListSummary):
     prices: list[SinglePriceResponse]
 
 
-class PriceListChoice(RequestBody):
+class PriceListChoice(common.RequestBody):
     price_list_id: PriceListId | None = Field(description="Null for the regular prices.")
 
 
-class CustomerPriceList(ResponseBody):
+class CustomerPriceList(common.ResponseBody):
     price_list_id: PriceListId | None
 
 
@@ -117,9 +110,9 @@ async def create_price_list(
 @router.get("/price-lists")
 async def list_price_lists(
     tenant: Reader, lists: Service[PriceListService]
-) -> PageOf[PriceListSummary]:
+) -> common.PageOf[PriceListSummary]:
     """List all price lists by name."""
-    return PageOf(data=[PriceListSummary.of(each) for each in await lists.overviews(tenant)])
+    return common.PageOf(data=[PriceListSummary.of(each) for each in await lists.overviews(tenant)])
 
 
 @router.get("/price-lists/{price_list_id}")
@@ -128,7 +121,7 @@ async def get_price_list(
 ) -> PriceListResponse:
     """Get a price list with its single prices."""
     overview, prices = await lists.get(tenant, price_list_id)
-    set_etag(response, overview.price_list.version)
+    common.set_etag(response, overview.price_list.version)
     return PriceListResponse(
         **dict(PriceListSummary.of(overview)),
         prices=[SinglePriceResponse.model_validate(each) for each in prices],
@@ -141,7 +134,7 @@ async def update_price_list(
     body: PriceListUpdate,
     tenant: Writer,
     lists: Service[PriceListService],
-    expected: ExpectedVersion,
+    expected: common.ExpectedVersion,
     response: Response,
 ) -> PriceListResponse:
     """Update a price list. Placed orders keep their prices."""

@@ -16,14 +16,7 @@ from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_response
-from gateway.interface.schemas.common import (
-    Cursor,
-    Limit,
-    PageOf,
-    RequestBody,
-    ResponseBody,
-    page_of,
-)
+from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import Cancellation, OrderResponse
 from gateway.interface.schemas.receipts import ProofApproval
 from gateway.wiring.container import Container
@@ -32,13 +25,13 @@ from shared.kernel.ids import TenantId
 from shared.media.shop import ShopMedia
 
 
-class ProofRejection(RequestBody):
+class ProofRejection(common.RequestBody):
     reason: str = Field(
         min_length=1, max_length=limits.REASON, description="The customer reads this."
     )
 
 
-class PaymentProofResponse(ResponseBody):
+class PaymentProofResponse(common.ResponseBody):
     id: MessageId = Field(description="The id of the chat message that carried the file.")
     order_id: OrderId
     status: ProofStatus
@@ -67,11 +60,11 @@ Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]
 
 @router.get("/payment-proofs")
 async def list_waiting_payment_proofs(
-    tenant: Reader, request: Request, limit: Limit = 50, cursor: Cursor = None
-) -> PageOf[PaymentProofResponse]:
+    tenant: Reader, request: Request, limit: common.Limit = 50, cursor: common.Cursor = None
+) -> common.PageOf[PaymentProofResponse]:
     """List the proofs that wait for staff, oldest first."""
     page = await get_container(request).payment_checks.queue(tenant, limit=limit, cursor=cursor)
-    return page_of(page, PaymentProofResponse.of)
+    return common.page_of(page, PaymentProofResponse.of)
 
 
 @router.get(
@@ -89,11 +82,11 @@ async def get_payment_proof_file(
 @router.get("/orders/{order_id}/payment-proofs")
 async def list_order_payment_proofs(
     order_id: OrderId, tenant: Reader, orders: Service[OrderQueries], request: Request
-) -> PageOf[PaymentProofResponse]:
+) -> common.PageOf[PaymentProofResponse]:
     """List all proofs of an order, oldest first."""
     await orders.get(tenant, order_id)
     proofs = await get_container(request).payment_checks.of_order(tenant, order_id)
-    return PageOf(data=[PaymentProofResponse.of(each) for each in proofs])
+    return common.PageOf(data=[PaymentProofResponse.of(each) for each in proofs])
 
 
 @router.post(

@@ -25,15 +25,7 @@ from gateway.interface.controllers.crm.shipments.packing_controller import (
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.route_access import PUBLIC
-from gateway.interface.schemas.common import (
-    Cursor,
-    Limit,
-    MoneyAmount,
-    PageOf,
-    RequestBody,
-    ResponseBody,
-    page_of,
-)
+from gateway.interface.schemas import common
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
@@ -54,7 +46,7 @@ class ShipmentsCreate(OrderSelection):
     replace_quote: bool = False
 
 
-class ShipmentSettlement(RequestBody):
+class ShipmentSettlement(common.RequestBody):
     """`retry` asks again. `booked` needs Biteship's order id as `provider_id`."""
 
     outcome: Literal["retry", "booked", "not_booked"]
@@ -67,7 +59,7 @@ class ShipmentSettlement(RequestBody):
         return self
 
 
-class ShipmentResponse(ResponseBody):
+class ShipmentResponse(common.ResponseBody):
     id: ShipmentId = Field(description="Also the booking's reference at the provider.")
     order_id: OrderId
     status: ShipmentStatus
@@ -82,8 +74,8 @@ class ShipmentResponse(ResponseBody):
     collection: CollectionMethod
     waybill: str
     grams: int
-    cod_amount: MoneyAmount
-    price: MoneyAmount | None = Field(description="The provider's charge to the shop.")
+    cod_amount: common.MoneyAmount
+    price: common.MoneyAmount | None = Field(description="The provider's charge to the shop.")
     actor: str
     created_at: datetime
 
@@ -92,7 +84,7 @@ class ShipmentResponse(ResponseBody):
         fields = {name: getattr(shipment, name) for name in cls.model_fields}
         for name in ("cod_amount", "price"):
             if fields[name] is not None:
-                fields[name] = MoneyAmount(amount=fields[name], currency="IDR")
+                fields[name] = common.MoneyAmount(amount=fields[name], currency="IDR")
         return cls(**fields)
 
 
@@ -102,7 +94,7 @@ class BookedOrder(OrderOutcome):
     shipment: ShipmentResponse | None = None
 
 
-class BookedOrders(ResponseBody):
+class BookedOrders(common.ResponseBody):
     data: list[BookedOrder]
 
 
@@ -146,14 +138,14 @@ async def list_shipments(
     queries: Service[SqlShipmentQueries],
     order_id: OrderId | None = None,
     status: Annotated[list[ShipmentStatus] | None, Query()] = None,
-    limit: Limit = 50,
-    cursor: Cursor = None,
-) -> PageOf[ShipmentResponse]:
+    limit: common.Limit = 50,
+    cursor: common.Cursor = None,
+) -> common.PageOf[ShipmentResponse]:
     """List shipments, newest first."""
     page = await queries.list(
         tenant, order_id=order_id, statuses=status or (), limit=limit, cursor=cursor
     )
-    return page_of(page, ShipmentResponse.of)
+    return common.page_of(page, ShipmentResponse.of)
 
 
 @router.get("/{shipment_id}")

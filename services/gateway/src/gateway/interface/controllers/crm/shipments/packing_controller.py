@@ -18,14 +18,7 @@ from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import (
-    Cursor,
-    Limit,
-    MoneyAmount,
-    PageOf,
-    RequestBody,
-    ResponseBody,
-)
+from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
 
@@ -37,7 +30,7 @@ Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 
 
-class OrderSelection(RequestBody):
+class OrderSelection(common.RequestBody):
     """Either `order_ids`, or `all_ready` for every order that is ready to pack."""
 
     order_ids: list[OrderId] | None = Field(default=None, min_length=1, max_length=MAX_ORDERS)
@@ -50,14 +43,14 @@ class OrderSelection(RequestBody):
         return self
 
 
-class Refusal(ResponseBody):
+class Refusal(common.ResponseBody):
     """An error that concerns one order of several."""
 
     code: str
     detail: str
 
 
-class OrderOutcome(ResponseBody):
+class OrderOutcome(common.ResponseBody):
     """`error` is null if the order has taken the step, now or earlier."""
 
     order_id: OrderId
@@ -65,17 +58,17 @@ class OrderOutcome(ResponseBody):
     error: Refusal | None
 
 
-class OrderOutcomes(ResponseBody):
+class OrderOutcomes(common.ResponseBody):
     data: list[OrderOutcome]
 
 
-class PackingPage(PageOf[OrderResponse]):
+class PackingPage(common.PageOf[OrderResponse]):
     """`held` names the page's orders that cannot leave yet. They are not in `data`."""
 
     held: list[OrderOutcome]
 
 
-class PickedLine(ResponseBody):
+class PickedLine(common.ResponseBody):
     """An order's share of a variant. `details` holds the line's options and note."""
 
     number: str
@@ -83,7 +76,7 @@ class PickedLine(ResponseBody):
     details: str
 
 
-class PickResponse(ResponseBody):
+class PickResponse(common.ResponseBody):
     variant_id: VariantId
     sku: str
     name: str
@@ -91,25 +84,25 @@ class PickResponse(ResponseBody):
     lines: list[PickedLine]
 
 
-class PickListResponse(ResponseBody):
+class PickListResponse(common.ResponseBody):
     order_ids: list[OrderId]
     data: list[PickResponse]
 
 
-class LabelParty(ResponseBody):
+class LabelParty(common.ResponseBody):
     name: str
     phone: str
     address: str
 
 
-class LabelLine(ResponseBody):
+class LabelLine(common.ResponseBody):
     sku: str
     name: str
     details: str
     quantity: int
 
 
-class ShippingLabelResponse(ResponseBody):
+class ShippingLabelResponse(common.ResponseBody):
     """A text that is not known is empty. A dropshipper's label does not name the shop."""
 
     order_id: OrderId
@@ -123,11 +116,11 @@ class ShippingLabelResponse(ResponseBody):
     tracking: str
     barcode: str = Field(description="For Code 128: the bare tracking number, or else `number`.")
     grams: int
-    cod_amount: MoneyAmount | None
+    cod_amount: common.MoneyAmount | None
     lines: list[LabelLine]
 
 
-class ShippingLabels(ResponseBody):
+class ShippingLabels(common.ResponseBody):
     data: list[ShippingLabelResponse]
     skipped: list[OrderOutcome] = Field(description="The orders that get no label, and why.")
 
@@ -137,8 +130,8 @@ async def list_orders_to_pack(
     tenant: Reader,
     queries: Service[PackingQueries],
     group: PackingGroup = PackingGroup.READY,
-    limit: Limit = 50,
-    cursor: Cursor = None,
+    limit: common.Limit = 50,
+    cursor: common.Cursor = None,
 ) -> PackingPage:
     """List the orders that are ready to pack, the oldest first.
 
