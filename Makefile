@@ -25,7 +25,7 @@ PYTEST := env -u PYTHONDONTWRITEBYTECODE $(BIN)/pytest -n 2 --dist loadfile --no
 # Collecting a folder takes time even if none of its tests is selected.
 QUICK_FOLDERS := tests/e2e tests/integration tests/compat tests/live tests/unit
 
-.PHONY: help setup run deploy test test-changed test-all test-live screenshots scenarios fault mutants bench check format docs images-check lock
+.PHONY: help setup run deploy test test-changed test-all test-live screenshots scenarios fault mutants bench check check-types check-rest format docs images-check lock
 
 help: ## Show this
 	@grep -hE '^[.a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-12s %s\n", $$1, $$2}'
@@ -41,7 +41,7 @@ export DOMAIN
 deploy: ## Install or upgrade on this server with Docker: make deploy DOMAIN=toko.example.com
 	@sh infra/deploy/deploy.sh
 
-test: $(ENVIRONMENT) ## Run the tests marked quick: unit, integration, ten end-to-end; ARGS goes to pytest
+test: $(ENVIRONMENT) ## Run the tests marked quick: unit, integration, a few end-to-end; ARGS goes to pytest
 	$(PYTEST) -o testpaths="$(QUICK_FOLDERS)" -m "quick and not whole" $(ARGS)
 
 SINCE ?= HEAD
@@ -71,11 +71,16 @@ mutants: $(ENVIRONMENT) ## Plant faults in scratch copies and see that the tests
 bench: $(BENCH_ENVIRONMENT) ## Measure against limits and peers; ARGS=ingest runs one scenario
 	$(BIN)/python -m bench $(ARGS)
 
-check: $(ENVIRONMENT) $(BIOME) ## Format, lint, types, import directions, dependencies, OpenAPI, docs, containers, workflows
+check: check-types check-rest ## Format, lint, types, import directions, dependencies, OpenAPI, docs, containers, workflows
+
+# The types take as long as all the rest, so `make -j2 check` runs the two side by side.
+check-types: $(ENVIRONMENT)
+	$(BIN)/mypy
+
+check-rest: $(ENVIRONMENT) $(BIOME)
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
 	$(BIN)/python .ci/web_files.py check
-	$(BIN)/mypy
 	$(BIN)/lint-imports
 	$(BIN)/deptry shared cli/src $(wildcard services/*/src)
 	$(BIN)/python .ci/check_openapi.py
