@@ -1,7 +1,7 @@
 """The table of domain events and the handlers that follow them in the same transaction.
 
 A unit of work writes its aggregates, passes the events that they recorded to `handle_events`, and
-then writes what the handlers changed. An event given straight to ``uow.tx.record`` is only stored.
+repeats that for what the handlers changed. An event given to ``uow.tx.record`` is only stored.
 """
 
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence

@@ -30,7 +30,6 @@ from commerce_agent.domain.entities.shipment import (
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, RateProvider
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -46,7 +45,6 @@ from shared.persistence.metadata import (
     tenant_id,
     timestamp_column,
 )
-from shared.persistence.unit_of_work import Transaction
 
 shipments = Table(
     "shipments",
@@ -167,6 +165,5 @@ class SqlShipmentQueries(SqlQueries):
             query = query.where(shipments.c.order_id == order_id)
         if statuses:
             query = query.where(shipments.c.status.in_(statuses))
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, id=shipments.c.id.desc())
+        page = await self._select_page(tenant_id, query, limit, cursor, id=shipments.c.id.desc())
         return page.map(to_shipment)

@@ -39,7 +39,6 @@ from commerce_agent.domain.entities.voucher import (
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VoucherId
 from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -50,7 +49,6 @@ from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
-from shared.persistence.unit_of_work import Transaction
 
 vouchers = Table(
     "vouchers",
@@ -193,8 +191,7 @@ class SqlVoucherQueries(SqlQueries):
         """List the vouchers whose code contains ``search``, newest first."""
         part = normalize_code(search.replace("\0", ""))
         query = _overviews(tenant_id).where(vouchers.c.code.contains(part, autoescape=True))
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, id=vouchers.c.id.desc())
+        page = await self._select_page(tenant_id, query, limit, cursor, id=vouchers.c.id.desc())
         return page.map(_to_overview)
 
 

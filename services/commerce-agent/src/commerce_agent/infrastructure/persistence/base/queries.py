@@ -3,8 +3,10 @@
 from collections.abc import Mapping
 from typing import Any
 
-from sqlalchemy import Executable, Result
+from sqlalchemy import ColumnElement, Executable, Result, RowMapping, Select
 
+from commerce_agent.application.queries.page import Page
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -22,3 +24,15 @@ class SqlQueries:
         """Run one query. Its rows are buffered, so they can be read after the transaction."""
         async with Transaction(self._database, tenant_id) as tx:
             return await tx.connection.execute(query, values)
+
+    async def _select_page(
+        self,
+        tenant_id: TenantId,
+        query: Select[*tuple[Any, ...]],
+        limit: int,
+        cursor: str | None,
+        **key: ColumnElement[Any],
+    ) -> Page[RowMapping]:
+        """Read one page with `select_page`."""
+        async with Transaction(self._database, tenant_id) as tx:
+            return await select_page(tx.connection, query, limit, cursor, **key)

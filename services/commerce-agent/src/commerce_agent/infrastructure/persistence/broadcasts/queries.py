@@ -17,7 +17,6 @@ from commerce_agent.application.queries.broadcast_queries import (
 from commerce_agent.application.queries.page import Page, Paging
 from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastNotFound
 from commerce_agent.domain.value_objects.ids import BroadcastId
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.broadcasts.recipients import (
     HAS_CONSENT,
@@ -113,8 +112,7 @@ class SqlBroadcastQueries(SqlQueries):
     ) -> Page[Broadcast]:
         """List broadcasts, newest first. Raises `BadCursor`, `BadLimit`."""
         query = select(broadcasts).filter_by(tenant_id=tenant_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, id=broadcasts.c.id.desc())
+        page = await self._select_page(tenant_id, query, limit, cursor, id=broadcasts.c.id.desc())
         return page.map(to_broadcast)
 
     async def progress(

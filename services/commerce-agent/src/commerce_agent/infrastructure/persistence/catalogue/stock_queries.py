@@ -9,7 +9,6 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.stock_queries import StockLevel, StockMovement
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.catalogue.stock import AVAILABLE, IS_LOW
 from commerce_agent.infrastructure.persistence.orders.tables import orders, stock_movements
@@ -17,7 +16,6 @@ from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.mapping import from_row
-from shared.persistence.unit_of_work import Transaction
 
 _LEVELS = select(
     *variants.c["product_id", "sku", "track_stock", "on_hand", "reserved", "low_stock_at"],
@@ -65,8 +63,7 @@ class SqlStockQueries(SqlQueries):
         if low:
             query = query.where(IS_LOW)
         query = query.params(tenant=tenant_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, sku=variants.c.sku)
+        page = await self._select_page(tenant_id, query, limit, cursor, sku=variants.c.sku)
         return page.map(
             lambda row: from_row(StockLevel, row, cost=_cost(row) if with_costs else None)
         )
@@ -88,8 +85,7 @@ class SqlStockQueries(SqlQueries):
         number = select(orders.c.number).filter_by(tenant_id=tenant_id, id=moves.c.order_id)
         query = select(moves, number.scalar_subquery().label("order_number"))
         key = {"at": moves.c.created_at.desc(), "id": moves.c.id.desc()}
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, **key)
+        page = await self._select_page(tenant_id, query, limit, cursor, **key)
         return page.map(
             lambda row: from_row(
                 StockMovement,

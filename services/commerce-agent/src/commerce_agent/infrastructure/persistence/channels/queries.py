@@ -8,7 +8,6 @@ from sqlalchemy import select, text
 from commerce_agent.application.queries.channel_queries import ChannelRow, ChannelTraffic
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.channels.channel import ChannelNotFound
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.mapping import from_row
@@ -54,8 +53,7 @@ class SqlChannelQueries(SqlQueries):
         query = select(channels).filter_by(tenant_id=tenant_id)
         if kind is not None:
             query = query.filter_by(kind=kind)
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, id=channels.c.id)
+        page = await self._select_page(tenant_id, query, limit, cursor, id=channels.c.id)
         return page.map(_to_row)
 
 

@@ -32,7 +32,6 @@ from commerce_agent.domain.value_objects.conversation_state import (
 from commerce_agent.domain.value_objects.ids import LabelId, ReplyId, UserId
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import filter_condition
@@ -241,8 +240,7 @@ class SqlConversationQueries(SqlQueries):
     ) -> Page[Note]:
         query = select(notes).filter_by(tenant_id=tenant_id, conversation_id=conversation_id)
         await self.get(tenant_id, conversation_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, id=notes.c.id.desc())
+        page = await self._select_page(tenant_id, query, limit, cursor, id=notes.c.id.desc())
         return page.map(to_note)
 
     async def participants(

@@ -27,7 +27,6 @@ from commerce_agent.domain.value_objects.customers.contact import VipRule
 from commerce_agent.domain.value_objects.customers.phone import phone_search_digits
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.tenants.role import Viewer
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
@@ -41,7 +40,6 @@ from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import tenants
-from shared.persistence.unit_of_work import Transaction
 
 _IS_REAL = literal_column(not_test_customer("customers", "id"), Boolean)
 
@@ -76,8 +74,7 @@ class SqlCustomerQueries(SqlQueries):
         if search is not None and (part := search.replace("\0", "").strip()):
             where.append(_contains(part))
         query = _query(tenant_id, *where)
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, id=customers.c.id.desc())
+        page = await self._select_page(tenant_id, query, limit, cursor, id=customers.c.id.desc())
         return Page(_to_rows(page.data), page.next_cursor)
 
     async def _select(

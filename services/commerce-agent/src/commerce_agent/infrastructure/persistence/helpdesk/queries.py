@@ -10,7 +10,6 @@ from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.label import AppliedBy, Label, LabelNotFound
 from commerce_agent.domain.entities.quick_reply import QuickReply, QuickReplyNotFound
 from commerce_agent.domain.value_objects.ids import LabelId, QuickReplyId
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import to_label
@@ -23,7 +22,6 @@ from commerce_agent.infrastructure.persistence.helpdesk.tables import (
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
-from shared.persistence.unit_of_work import Transaction
 
 _APPLIED_LABELS = """
     SELECT s.label_id, l.name, l.color, s.applied_by, s.actor,
@@ -120,6 +118,5 @@ class SqlHelpdeskQueries(SqlQueries):
             found = (column.icontains(search, autoescape=True) for column in columns)
             query = query.where(or_(*found))
         key = quick_replies.c.shortcut
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, shortcut=key)
+        page = await self._select_page(tenant_id, query, limit, cursor, shortcut=key)
         return page.map(to_quick_reply)

@@ -15,7 +15,6 @@ from commerce_agent.domain.entities.knowledge import (
 )
 from commerce_agent.domain.services.knowledge.personal_details import find_personal_details
 from commerce_agent.domain.value_objects.ids import KnowledgeId
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.knowledge.repository import (
     STAFF_REPLIES,
@@ -57,8 +56,7 @@ class SqlKnowledgeQueries(SqlQueries):
         excerpt = func.substr(entry.text, 1, _EXCERPT_LENGTH).label("excerpt")
         columns = (column for column in entry if column is not entry.text)
         query = select(*columns, excerpt).where(entry.tenant_id == tenant_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, entry=entry.id.desc())
+        page = await self._select_page(tenant_id, query, limit, cursor, entry=entry.id.desc())
         return page.map(_entry_row)
 
     async def entry(self, tenant_id: TenantId, entry_id: KnowledgeId) -> KnowledgeEntry:

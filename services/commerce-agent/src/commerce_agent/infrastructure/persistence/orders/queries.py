@@ -271,8 +271,7 @@ class SqlOrderOverviews(SqlQueries):
     ) -> Page[Payment]:
         query = select(payments).where(payments.c.tenant_id == tenant_id, text(f"({where})"))
         key = payments.c.id if oldest_first else payments.c.id.desc()
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, id=key)
+        page = await self._select_page(tenant_id, query, limit, cursor, id=key)
         return page.map(to_payment)
 
 

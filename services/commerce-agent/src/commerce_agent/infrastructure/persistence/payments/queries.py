@@ -7,14 +7,12 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.reconciliations import to_reconciliation
 from commerce_agent.infrastructure.persistence.payments.repository import concerns_order, to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import payments, reconciliations
 from shared.kernel.ids import TenantId
-from shared.persistence.unit_of_work import Transaction
 
 
 class SqlPaymentQueries(SqlQueries):
@@ -59,8 +57,7 @@ class SqlPaymentQueries(SqlQueries):
         if unapplied:
             where.append(payments.c.unapplied > 0)
         query = select(payments).where(payments.c.tenant_id == tenant_id, *where)
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, id=payments.c.id.desc())
+        page = await self._select_page(tenant_id, query, limit, cursor, id=payments.c.id.desc())
         return page.map(to_payment)
 
     async def reconciliations(
@@ -69,6 +66,5 @@ class SqlPaymentQueries(SqlQueries):
         """List daily reconciliations, newest first. Raises `BadCursor`, `BadLimit`."""
         query = select(reconciliations).where(reconciliations.c.tenant_id == tenant_id)
         key = reconciliations.c.day.desc()
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, day=key)
+        page = await self._select_page(tenant_id, query, limit, cursor, day=key)
         return page.map(to_reconciliation)

@@ -13,6 +13,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.application.ports.reports import AxisTotal, DayTotal, Metric, OrderFigure
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.reports.period import Period, next_month
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.reports.facts import CHANGED, FACTS
 from commerce_agent.infrastructure.persistence.reports.order_facts import (
     ORDER_FIGURES,
@@ -21,7 +22,6 @@ from commerce_agent.infrastructure.persistence.reports.order_facts import (
 )
 from commerce_agent.infrastructure.persistence.reports.tables import report_totals
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 CHANGES_PER_BATCH: Final = 250
@@ -148,11 +148,8 @@ _OF_ORDERS = text(
 )
 
 
-class SqlReportTotals:
+class SqlReportTotals(SqlQueries):
     """SQL implementation of `ReportTotals` and `OrderBooks`."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def refresh(self, tenant_id: TenantId, *, seconds: float) -> bool:
         deadline = time.monotonic() + seconds

@@ -15,7 +15,6 @@ from commerce_agent.domain.value_objects.ids import (
     TicketId,
 )
 from commerce_agent.domain.value_objects.tenants.role import Viewer
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.orders.queries import of_test_order
@@ -25,7 +24,6 @@ from commerce_agent.infrastructure.persistence.returns.tables import returns
 from commerce_agent.infrastructure.persistence.tables import customers
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row
-from shared.persistence.unit_of_work import Transaction
 
 _OVERVIEWS = (
     select(
@@ -79,8 +77,7 @@ class SqlReturnQueries(SqlQueries):
         if customer_id is not None:
             query = query.where(orders.c.customer_id == customer_id)
         key = {"at": own.created_at.desc(), "id": own.id.desc()}
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, **key)
+        page = await self._select_page(tenant_id, query, limit, cursor, **key)
         return page.map(lambda row: from_row(ReturnOverview, row, order_return=to_return(row)))
 
     async def photo_paths(

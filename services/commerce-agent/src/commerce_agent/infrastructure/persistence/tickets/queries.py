@@ -12,7 +12,6 @@ from commerce_agent.domain.entities.ticket_board import BoardNotFound, TicketBoa
 from commerce_agent.domain.entities.ticket_template import TicketTemplate, TicketTemplateNotFound
 from commerce_agent.domain.value_objects.ids import BoardId, TicketId, TicketTemplateId
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
-from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
@@ -28,7 +27,6 @@ from commerce_agent.infrastructure.persistence.tickets.tables import (
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
-from shared.persistence.unit_of_work import Transaction
 
 _IS_REAL = literal_column(not_test_customer("tickets"), Boolean)
 
@@ -60,8 +58,7 @@ class SqlTicketQueries(SqlQueries):
         if not which.include_tests:
             wanted.append(_IS_REAL)
         query = self._tickets(tenant_id, *wanted)
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, id=tickets.c.id.desc())
+        page = await self._select_page(tenant_id, query, limit, cursor, id=tickets.c.id.desc())
         return page.map(to_ticket)
 
     async def unsolved(self, tenant_id: TenantId) -> int:
@@ -89,8 +86,7 @@ class SqlTicketQueries(SqlQueries):
         if column is not None:
             wanted.append(tickets.c.status.in_(board.column(column).statuses))
         query = self._tickets(tenant_id, *wanted)
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, rank=tickets.c.rank)
+        page = await self._select_page(tenant_id, query, limit, cursor, rank=tickets.c.rank)
         return page.map(to_ticket)
 
     async def comments(
@@ -157,8 +153,7 @@ class SqlTicketQueries(SqlQueries):
         """Page through one ticket's rows in ``table``, oldest first."""
         query = select(table).where(table.c.tenant_id == tenant_id, table.c.ticket_id == ticket_id)
         await self.get(tenant_id, ticket_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            return await select_page(tx.connection, query, limit, cursor, id=table.c.id)
+        return await self._select_page(tenant_id, query, limit, cursor, id=table.c.id)
 
     def _tickets(self, tenant_id: TenantId, *where: ColumnElement[bool]) -> Select[Any]:
         return select(tickets).where(tickets.c.tenant_id == tenant_id, self._is_visible, *where)

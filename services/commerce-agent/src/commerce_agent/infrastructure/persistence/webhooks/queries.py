@@ -12,11 +12,10 @@ from commerce_agent.application.queries.webhook_delivery_queries import (
     DeliveryRow,
     WebhookDeliveryNotFound,
 )
-from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.tables import webhook_attempts, webhook_deliveries
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction
 
@@ -25,11 +24,8 @@ _DELIVERY_COLUMNS = [webhook_deliveries.c[name] for name in DeliveryRow.__datacl
 _ATTEMPT_COLUMNS = [webhook_attempts.c[name] for name in DeliveryAttemptRow.__dataclass_fields__]
 
 
-class SqlWebhookDeliveries:
+class SqlWebhookDeliveries(SqlQueries):
     """Lists and replays a tenant's webhook deliveries. Each call is its own transaction."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def list(
         self,
@@ -50,8 +46,7 @@ class SqlWebhookDeliveries:
         if endpoint_id is not None:
             where.append(webhook_deliveries.c.endpoint_id == endpoint_id)
         query, key = select(*_DELIVERY_COLUMNS).where(*where), webhook_deliveries.c.id.desc()
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor, id=key)
+        page = await self._select_page(tenant_id, query, limit, cursor, id=key)
         return page.map(lambda row: DeliveryRow(**row))
 
     async def get(
