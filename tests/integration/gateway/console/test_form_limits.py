@@ -21,7 +21,7 @@ def maxlengths(html):
         ),
         (
             "/console/inbox/new",
-            {"phone": limits.PHONE, "name": limits.NAME, "text": limits.MESSAGE},
+            {"phone": limits.PHONE, "name": limits.NEW_CHAT_NAME, "text": limits.MESSAGE},
         ),
         ("/console/settings/delivery/zone", {"name": limits.ZONE_NAME, "places": limits.RAW_TEXT}),
     ],

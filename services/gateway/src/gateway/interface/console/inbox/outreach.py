@@ -31,7 +31,7 @@ _MAX_CHOICES: Final = 12
 
 class NewChatForm(FormModel):
     phone: str = Field(max_length=limits.PHONE)
-    name: str | None = Field(default=None, max_length=limits.NAME)
+    name: str | None = Field(default=None, max_length=limits.NEW_CHAT_NAME)
     text: str = Field(max_length=limits.MESSAGE)
     channel_id: ChannelId | None = None
 

@@ -55,7 +55,8 @@ async def save_shop(view: CurrentView, form: Annotated[ShopForm, Form()]) -> Res
     if has_hours := bool(fields.get("schedule")):
         view.require(Scope.DESK_WRITE)
         read_week(fields)  # refuses before anything is saved
-    links = read_lines("links", form.links, most=limits.SHOP_LINKS, longest=limits.PROFILE_LINE)
+    max_length = limits.PROFILE_LINE - len("https://")
+    links = read_lines("links", form.links, most=limits.SHOP_LINKS, longest=max_length)
     if wrong := next((link for link in links if not _WEB_ADDRESS.match(link)), None):
         message = _("“%(text)s” is not a link. Write it like instagram.com/yourshop.", text=wrong)
         raise FieldError("links", message)
