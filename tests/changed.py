@@ -16,7 +16,12 @@ from functools import cached_property
 from pathlib import Path, PurePosixPath
 
 ROOT = Path(__file__).parents[1]
-AFFECTS_EVERYTHING = ("pyproject.toml", "uv.lock", "shared/persistence/migrations/")
+AFFECTS_EVERYTHING = (
+    "pyproject.toml",
+    "uv.lock",
+    "shared/persistence/migrations/",
+    "tests/support/hangs.py",  # a plugin, which nothing imports
+)
 ALWAYS_AFFECTED = ("tests/checks", "tests/compat")
 """These read or import the whole tree."""
 _IMPORT_ROOTS = 'src = [".", "cli/src", "services/*/src"]'

@@ -53,7 +53,6 @@ PRELOADED: Sequence[str] = (
     "ai_platform.embedded.supervisor",
     "ai_platform.jobs.batch",
     "ai_platform.jobs.display",
-    "ai_platform.jobs.display",
     "ai_platform.jobs.queue_tables",
     "ai_platform.main",
     "aio_pika",

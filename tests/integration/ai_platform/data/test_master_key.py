@@ -22,7 +22,7 @@ async def secrets(db, ring):
         "SELECT c.*, t.wrapped_key FROM channels c JOIN tenants t ON t.id = c.tenant_id"
     )
     return [
-        ring.tenant(row["tenant_id"], row["wrapped_key"]).open(
+        ring.tenant(row["tenant_id"], row["wrapped_key"]).decrypt(
             row["api_key_ciphertext"], row=row["id"], **PLACE
         )
         for row in found
