@@ -19,11 +19,9 @@ BIN := .venv/bin
 # Biome formats and lints JavaScript and CSS. Its makers publish it on npm, not on PyPI.
 BIOME_VERSION := 2.6.11
 BIOME := .tools/biome/.installed-$(BIOME_VERSION)
-# Two workers take whole modules, in the order that tests/conftest.py gives them. Without cached
+# Two workers take whole modules, in the order of testpaths in pyproject.toml. Without cached
 # bytecode, every process that a test starts would compile its imports again.
 PYTEST := env -u PYTHONDONTWRITEBYTECODE $(BIN)/pytest -n 2 --dist loadfile --no-loadscope-reorder
-# Collecting a folder takes time even if none of its tests is selected.
-QUICK_FOLDERS := tests/e2e tests/integration tests/compat tests/live tests/unit
 
 .PHONY: help setup run deploy test test-changed test-all test-live screenshots scenarios fault mutants bench check check-types check-rest format docs images-check lock
 
@@ -41,8 +39,8 @@ export DOMAIN
 deploy: ## Install or upgrade on this server with Docker: make deploy DOMAIN=toko.example.com
 	@sh infra/deploy/deploy.sh
 
-test: $(ENVIRONMENT) ## Run the tests marked quick: unit, integration, a few end-to-end; ARGS goes to pytest
-	$(PYTEST) -o testpaths="$(QUICK_FOLDERS)" -m "quick and not whole" $(ARGS)
+test: $(ENVIRONMENT) ## Run the tests marked quick: unit, integration, one end-to-end module; ARGS goes to pytest
+	$(PYTEST) -m "quick and not whole" $(ARGS)
 
 SINCE ?= HEAD
 test-changed: $(ENVIRONMENT) ## Run every test that the changes since a commit can affect: SINCE=main

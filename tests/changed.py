@@ -52,7 +52,11 @@ class Project:
         return sorted(set(f"{changed}{new}".split("\0")) - {""})
 
     def affected_tests(self, changes):
-        """Return the test modules that these paths can affect, the fewest imports away first."""
+        """Return the test modules that these paths can affect, the nearest first.
+
+        Nearest are those whose path shares the most words with the changed files and their folders,
+        because a feature has one name everywhere, and then those that are the fewest imports away.
+        """
         if not changes:
             return []
         reached = dict.fromkeys(module for path in changes for module in self._first_users(path))
@@ -63,7 +67,9 @@ class Project:
         is_everything = any(path.startswith(AFFECTS_EVERYTHING) for path in changes)
         for folder in ("tests",) if is_everything else ALWAYS_AFFECTED:
             reached |= dict.fromkeys(self._modules_in(folder))
-        return [path for path in reached if re.fullmatch(r"tests/(.*/)?test_\w+\.py", path)]
+        tests = [path for path in reached if re.fullmatch(r"tests/(.*/)?test_\w+\.py", path)]
+        features = set().union(*map(_words, changes))
+        return sorted(tests, key=lambda path: -len(features & _words(path)))
 
     def _first_users(self, path):
         """Return the modules that a changed file is, or is read by."""
@@ -115,6 +121,12 @@ class Project:
         return subprocess.run(
             command, cwd=self._root, stdout=subprocess.PIPE, text=True, check=True
         ).stdout
+
+
+def _words(path):
+    """Return the words in the names of a file and its folder, in the singular."""
+    file = PurePosixPath(path)
+    return {word.removesuffix("s") for word in f"{file.parent.name}_{file.stem}".split("_")}
 
 
 def main(commit="HEAD"):

@@ -6,6 +6,7 @@ import random
 from collections.abc import AsyncIterator, Callable, Generator, Iterator
 from datetime import datetime
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -22,8 +23,14 @@ from tests.support.servers.rabbitmq import RabbitForTests, installed_broker
 from tests.support.servers.redis import RedisForTests
 from tests.support.servers.reused_database import make_or_borrow_engine
 
-_QUICK_FOLDERS = ("tests/compat/", "tests/integration/", "tests/live/", "tests/unit/")
-"""Their tests are marked `quick`, unless they have one of `_SLOW`. Others are marked by hand."""
+_QUICK_PATHS = (
+    "tests/compat/",
+    "tests/e2e/test_message_path.py",
+    "tests/integration/",
+    "tests/live/",
+    "tests/unit/",
+)
+"""Their tests are marked `quick`, unless they have one of `_SLOW`."""
 _SLOW = ("browser", "rabbitmq", "slow")
 
 
@@ -71,12 +78,21 @@ def pytest_collection() -> Generator[None, object, object]:
         tune_garbage_collector()
 
 
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Import no module without quick tests when only those are selected."""
+    is_only_quick = config.option.markexpr.startswith("quick and")
+    if is_only_quick and collection_path.match("test_*.py"):
+        path = collection_path.relative_to(config.rootpath).as_posix()
+        return not path.startswith(_QUICK_PATHS) or None
+    return None
+
+
 @pytest.hookimpl(tryfirst=True)  # before -m selects
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark the tests of the quick folders."""
+    """Mark the tests of the quick paths."""
     for item in items:
         is_slow = any(map(item.get_closest_marker, _SLOW))
-        if item.nodeid.startswith(_QUICK_FOLDERS) and not is_slow:
+        if item.nodeid.startswith(_QUICK_PATHS) and not is_slow:
             item.add_marker(pytest.mark.quick)
 
 

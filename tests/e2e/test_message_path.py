@@ -40,7 +40,6 @@ async def a_coffee_shop(stack: Stack, llm: FakeLlm, waha: FakeWaha, **options: o
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-@pytest.mark.quick
 async def test_a_signed_message_gets_exactly_one_reply_through_the_right_session(
     stack: Stack, llm: FakeLlm, engine: Engine
 ) -> None:
@@ -63,7 +62,6 @@ async def test_a_signed_message_gets_exactly_one_reply_through_the_right_session
         assert paths == ["sendSeen", "startTyping", "stopTyping", "sendText"]
 
 
-@pytest.mark.quick
 async def test_a_changed_price_is_in_the_next_answer(
     stack: Stack, llm: FakeLlm, waha: FakeWaha
 ) -> None:
@@ -124,7 +122,6 @@ async def test_a_bubble_that_arrives_while_the_model_thinks_is_answered_in_the_s
     assert waha.texts(CUSTOMER) == ["Baik kak: kopi hitam dan tanpa gula"]
 
 
-@pytest.mark.quick
 async def test_two_shops_and_the_same_phone_never_mix(
     stack: Stack, llm: FakeLlm, waha: FakeWaha
 ) -> None:
@@ -185,7 +182,6 @@ async def test_a_cart_is_answered_and_described_despite_the_automatic_greeting(
     assert message["description"].startswith("[catalogue cart: 3 items")
 
 
-@pytest.mark.quick
 async def test_staff_answer_in_the_inbox_and_the_ai_keeps_quiet(
     stack: Stack, llm: FakeLlm, waha: FakeWaha
 ) -> None:

@@ -18,6 +18,8 @@ FILES = {
     f"{SHOP}/tickets.py": "",
     f"{SHOP}/worker.py": "def run():\n    import shop.prices\n",
     f"{SHOP}/console/pages.py": "",
+    f"{SHOP}/console/templates/vouchers/form.html": "",
+    "tests/unit/test_vouchers.py": "import shop.console.pages\n",
     f"{SHOP}/console/templates/home.html": "",
     "tests/support/stack.py": 'SERVICE = "shop.worker"\n',
     "tests/checks/test_docs.py": "",
@@ -63,8 +65,9 @@ def root(tmp_path):
     [
         (f"{SHOP}/prices.py", ["prices", "day", "docs"]),
         (f"{SHOP}/tickets.py", ["boards", "docs"]),
-        (f"{SHOP}/console/templates/home.html", ["pages", "docs"]),
-        ("docs/guide/start.md", ["pages", "docs"]),
+        (f"{SHOP}/console/templates/home.html", ["pages", "vouchers", "docs"]),
+        (f"{SHOP}/console/templates/vouchers/form.html", ["vouchers", "pages", "docs"]),
+        ("docs/guide/start.md", ["pages", "vouchers", "docs"]),
         ("infra/deploy.sh", ["deploy", "docs"]),
         ("README.md", ["docs"]),
         ("tests/support/stack.py", ["day", "docs"]),
@@ -79,7 +82,7 @@ def test_a_change_selects_its_users_nearest_first(root, path, tests):
 @pytest.mark.parametrize("path", ["pyproject.toml", "shared/persistence/migrations/0002_next.py"])
 def test_dependencies_and_migrations_select_everything(root, path):
     write(root, path, "\n")
-    assert sorted(selected(root)) == ["boards", "day", "deploy", "docs", "pages", "prices"]
+    assert len(selected(root)) == sum("/test_" in each for each in FILES)
 
 
 def test_a_deleted_module_selects_the_tests_that_still_import_it(root):

@@ -70,7 +70,6 @@ async def a_shop(stack: Stack, llm: FakeLlm, waha: FakeWaha) -> Shop:
     return await stack.a_shop("kopi", llm=llm, waha=waha, products=(product,))
 
 
-@pytest.mark.quick
 async def test_a_wrong_password_is_told_and_signing_out_ends_the_session(
     stack: Stack, browser: Browser
 ) -> None:
@@ -93,7 +92,6 @@ async def test_a_wrong_password_is_told_and_signing_out_ends_the_session(
         assert all("403" in trouble for trouble in troubles)
 
 
-@pytest.mark.quick
 async def test_staff_read_why_the_ai_answered_then_answer_and_give_back(
     stack: Stack, browser: Browser, llm: FakeLlm, waha: FakeWaha
 ) -> None:

@@ -36,7 +36,6 @@ async def press(scope, name, role="button"):
     await scope.get_by_role(role, name=name).locator("visible=true").first.click()
 
 
-@pytest.mark.quick
 async def test_an_order_and_a_waiting_chat_on_a_phone(stack, browser):
     shop = await stack.a_shop("harian", products=(a_product("Kopi Susu", 18_000),))
     email = await stack.hire(shop.id, name="Sari", role=Role.ADMIN)

@@ -56,7 +56,6 @@ async def events(stack: Stack, key: str, job_id: str) -> list[tuple[str, Json]]:
     return told
 
 
-@pytest.mark.quick
 async def test_a_job_is_answered_and_its_end_is_told(stack: Stack, key: str) -> None:
     job = await stack.call("POST", "/v1/jobs", OFFLINE | {"stream": True}, key=key, status=202)
     told = await events(stack, key, job["job_id"])
@@ -92,7 +91,6 @@ async def test_the_pipeline_of_many_agents_answers(stack: Stack, key: str) -> No
     assert (job["status"], job["agent_type"]) == ("COMPLETED", "followup"), job["error"]
 
 
-@pytest.mark.quick
 async def test_a_batch_ends(stack: Stack, key: str) -> None:
     jobs = [OFFLINE | {"prompt": f"Pertanyaan {number}"} for number in range(20)]
     batch = await stack.call("POST", "/v1/jobs/batch", {"jobs": jobs}, key=key, status=202)

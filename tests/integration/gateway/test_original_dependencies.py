@@ -48,7 +48,7 @@ async def http(gateway_db, monkeypatch):
         return [(await tenants.get(UUID(tenant_id))).slug, *found]
 
     monkeypatch.setattr(api, "CRM_ROUTERS", (*api.CRM_ROUTERS, router))
-    async with running(settings_for(gateway_db)) as client:
+    async with running(settings_for(gateway_db), new_routes=True) as client:
         yield client
 
 

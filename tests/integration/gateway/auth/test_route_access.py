@@ -115,7 +115,7 @@ async def test_a_new_route_needs_a_key_whatever_its_router(
     monkeypatch.setattr(api, "CRM_ROUTERS", (router,))
     key = await a_key(gateway_db, shop)
 
-    async with running(settings_for(gateway_db)) as http:
+    async with running(settings_for(gateway_db), new_routes=True) as http:
         for path in ("caller", "bare", "nested/bare", "starlette", "mount/x"):
             is_problem(await http.get(f"/new/{path}"), 401, "unauthorized")
             assert (await http.get(f"/new/{path}", headers=key)).status_code == 200, path
@@ -156,7 +156,7 @@ async def test_a_tenant_in_a_new_routes_path_must_be_the_callers(
         await a_key(gateway_db, None, "platform"),
     )
 
-    async with running(settings_for(gateway_db)) as http:
+    async with running(settings_for(gateway_db), new_routes=True) as http:
         url = f"/new/query?tenant_id={shop.id}"
         assert (await http.get(url, headers=key)).json() == str(shop.id)
         is_problem(await http.get(url, headers=strangers[0]), 404, "tenant_not_found")

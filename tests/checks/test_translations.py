@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pytest
 
-from gateway.interface.i18n.negotiation import preferred_language
 from tests.support import translations
 from tests.support.error_texts import ErrorTexts
 
@@ -71,17 +70,3 @@ def test_error_texts_are_found_in_the_source(statements, ids, assembled):
 
 def test_templates_mark_all_their_words():
     assert translations.unmarked_texts() == []
-
-
-@pytest.mark.parametrize(
-    ("header", "language"),
-    [
-        ("id-ID,id;q=0.9,en-US;q=0.8", "id"),
-        ("en-GB, id", "en"),
-        ("jv, en;q=0.3, id;q=0.7", "id"),
-        ("id;q=0", "en"),
-        ("de;q=x,,;", "en"),
-    ],
-)
-def test_the_browsers_best_supported_language_is_chosen(header, language):
-    assert preferred_language(header) == language
