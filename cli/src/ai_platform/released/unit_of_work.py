@@ -1,4 +1,4 @@
-"""What the unit of work did before the services and the table of event handlers took it over."""
+"""Released methods and functions of the unit of work, built on the services and event handlers."""
 
 from collections.abc import Iterator, Sequence
 

@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 else:
 
     class Services:
-        """What `Service` parameters receive, by name, with the same limit on visible chats.
+        """The services of `Service` parameters by name, with the same limit on visible chats.
 
         Only for released functions, which cannot gain a parameter, and for their helpers.
         """
