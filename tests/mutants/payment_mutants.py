@@ -152,7 +152,7 @@ MONEY = (
     Mutant(
         name="lines-not-summed",
         breaks="an item added twice is reserved and charged only once",
-        file=f"{AGENT}/domain/entities/order.py",
+        file=f"{AGENT}/domain/entities/orders/basket.py",
         old="return self.set_quantity(existing.id, existing.quantity + quantity,",
         new="return self.set_quantity(existing.id, quantity,",
         tests=(
@@ -213,7 +213,7 @@ MONEY = (
     Mutant(
         name="method-not-in-recap",
         breaks="a yes to one payment method places an order with another",
-        file=f"{AGENT}/domain/entities/order.py",
+        file=f"{AGENT}/domain/entities/orders/basket.py",
         old='{"payment": self.payment_method} if self.payment_method else {}',
         new="{}",
         tests=(

@@ -1,0 +1,373 @@
+"""The lines, charges and recap of an order, until it is confirmed."""
+
+import json
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from commerce_agent.domain.entities.orders.errors import (
+    BadOrder,
+    BadQuantity,
+    LineAmbiguous,
+    LineNotFound,
+    OrderIncomplete,
+    OrderNotOpen,
+    RecapOutdated,
+)
+from commerce_agent.domain.entities.orders.line import (
+    OrderLine,
+    PriceChange,
+    canonical_line,
+    new_line,
+    price_changes,
+    with_price,
+)
+from commerce_agent.domain.entities.orders.state import OrderState
+from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.events.order_events import (
+    OrderConfirmed,
+    OrderLineSet,
+    OrderRepriced,
+)
+from commerce_agent.domain.services.catalogue.line_prices import NO_LOWER_PRICES, LowerPrices
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
+from commerce_agent.domain.services.pricing import (
+    NO_TERMS,
+    Bill,
+    ChargeKind,
+    PriceTerms,
+    ShippingRule,
+    discounts,
+    price,
+)
+from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
+from commerce_agent.domain.value_objects.delivery import Delivery
+from commerce_agent.domain.value_objects.ids import LineId, ReplyId, VariantId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.selling import Recap
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.pricing import Adjustments, AppliedVoucher
+from commerce_agent.domain.value_objects.text import line, optional_line
+from shared.kernel import limits
+from shared.kernel.errors import Detail
+from shared.kernel.money import CurrencyMismatch, Money
+
+MAX_LINES = 50
+MAX_QUANTITY = 100_000
+"""Upper bound for a tenant's own limit on the quantity per line."""
+RECAP_TTL = timedelta(minutes=30)
+"""Time during which the customer can confirm a recap."""
+
+
+class Basket(OrderState):
+    """The part of `Order` that fills, prices and confirms a draft."""
+
+    @property
+    def has_unique_amount(self) -> bool:
+        return any(each.kind is ChargeKind.UNIQUE_AMOUNT for each in self.charges)
+
+    @property
+    def used_voucher(self) -> AppliedVoucher | None:
+        """The order's voucher, if it takes anything off."""
+        voucher = self.adjustments.voucher
+        labels = (each.label for each in self.charges if each.amount.amount < 0)
+        return voucher if voucher and voucher.code in labels else None
+
+    @property
+    def recap(self) -> Recap:
+        """The hash of everything the customer would agree to by confirming now."""
+        return Recap.of(self._canonical())
+
+    def line(self, variant_id: VariantId | LineId) -> OrderLine:
+        """Return the line with this id, or else the only line of this variant.
+
+        Raises `LineNotFound`, `LineAmbiguous`.
+        """
+        found = [each for each in self.lines if each.id == variant_id] or [
+            each for each in self.lines if each.variant_id == variant_id
+        ]
+        if not found:
+            raise LineNotFound
+        if len(found) > 1:
+            raise LineAmbiguous(lines=[str(each.id) for each in found])
+        return found[0]
+
+    def units_of(self, variant_id: VariantId) -> int:
+        """Return a variant's quantity over all its lines."""
+        return sum(each.quantity for each in self.lines if each.variant_id == variant_id)
+
+    def add(
+        self,
+        product: Product,
+        variant_id: VariantId,
+        quantity: int,
+        *,
+        most: int,
+        at: datetime,
+        options: Sequence[OptionRequest] = (),
+        note: str = "",
+    ) -> OrderLine:
+        """Add a quantity of a variant, increasing the line with the same options and note, if any.
+
+        A line keeps its original price until `reprice`, so it never has two prices.
+
+        Raises:
+            OrderNotOpen: the order is not a draft.
+            BadQuantity: the quantity is below 1, or the variant's lines would exceed ``most``.
+            BadOrder: the order already has `MAX_LINES` lines.
+            CurrencyMismatch: the product is priced in another currency.
+            And as `new_line` does.
+        """
+        self._require_open()
+        _validate_quantity(quantity, most, others=self.units_of(variant_id))
+        added = new_line(product, variant_id, quantity, options=options, note=note)
+        if added.unit_price.currency != self.currency:
+            raise CurrencyMismatch(
+                Detail("this order's currency is %(currency)s", currency=self.currency)
+            )
+        existing = next((each for each in self.lines if each.id == added.id), None)
+        if existing is not None:
+            return self.set_quantity(existing.id, existing.quantity + quantity, most=most, at=at)
+        if len(self.lines) >= MAX_LINES:
+            raise BadOrder(Detail("an order has at most %(limit)s lines", limit=MAX_LINES))
+        self._set_lines((*self.lines, added))
+        self._record_units(variant_id, at)
+        return added
+
+    def set_quantity(
+        self, variant_id: VariantId | LineId, quantity: int, *, most: int, at: datetime
+    ) -> OrderLine:
+        """Set the quantity of a line. Raises `OrderNotOpen`, `BadQuantity`, and as `line`."""
+        self._require_open()
+        existing = self.line(variant_id)
+        others = self.units_of(existing.variant_id) - existing.quantity
+        _validate_quantity(quantity, most, others=others)
+        changed = replace(existing, quantity=quantity)
+        if changed != existing:
+            self._set_lines(changed if each is existing else each for each in self.lines)
+            self._record_units(existing.variant_id, at)
+        return changed
+
+    def remove(self, variant_id: VariantId | LineId, *, at: datetime) -> None:
+        """Remove a line. Raises `OrderNotOpen`, and as `line`."""
+        self._require_open()
+        existing = self.line(variant_id)
+        self._set_lines(each for each in self.lines if each is not existing)
+        self._record_units(existing.variant_id, at)
+
+    def set_delivery(self, delivery: Delivery) -> None:
+        """Set the delivery method and address. Raises `OrderNotOpen`."""
+        self._require_open()
+        if delivery != self.delivery:
+            if self.delivery is not None and _destination(delivery) != _destination(self.delivery):
+                self.adjustments = replace(self.adjustments, shipping_fee=None)
+            self.delivery = delivery
+            self._clear_recap()
+
+    def set_note(self, note: str) -> None:
+        """Set the customer's note to the shop. Raises `OrderNotOpen`, `BadText`."""
+        self._require_open()
+        cleaned = optional_line(note, field="note", longest=limits.ORDER_NOTE)
+        if cleaned != self.note:
+            self.note = cleaned
+            self._clear_recap()
+
+    def set_payment_method(self, method: PaymentMethod | None) -> None:
+        """Set how the customer pays. Raises `OrderNotOpen`."""
+        self._require_open()
+        if method is not self.payment_method:
+            self.payment_method = method
+            self._clear_recap()
+
+    def reprice(
+        self,
+        asked: Mapping[VariantId, Money],
+        *,
+        at: datetime,
+        options: Mapping[LineId, tuple[ChosenOption, ...]] | None = None,
+        lower: LowerPrices = NO_LOWER_PRICES,
+    ) -> tuple[PriceChange, ...]:
+        """Update all lines to the variants' current prices and the surcharges in ``options``.
+
+        Returns:
+            The changes, with the old lines, so that the customer can be asked to confirm again.
+
+        Raises:
+            OrderNotOpen: the order is not a draft; confirmed prices are final.
+            CurrencyMismatch: a price is in another currency.
+        """
+        self._require_open()
+        if any(each.currency != self.currency for each in asked.values()):
+            raise CurrencyMismatch(
+                Detail("this order's currency is %(currency)s", currency=self.currency)
+            )
+        current = lower.apply(
+            with_price(each, asked[each.variant_id], (options or {}).get(each.id, each.options))
+            if each.variant_id in asked
+            else each
+            for each in self.lines
+        )
+        changes = price_changes(self.lines, current)
+        self._set_lines(current)
+        if changes:
+            variant_ids = tuple(dict.fromkeys(each.line.variant_id for each in changes))
+            self._record(OrderRepriced(**self._event_fields(at), variant_ids=variant_ids))
+        return changes
+
+    def apply_prices(self, lower: LowerPrices) -> None:
+        """Give each line the lowest price that it reaches now. Raises `OrderNotOpen`."""
+        self._require_open()
+        self._set_lines(lower.apply(self.lines))
+
+    def adjust(self, adjustments: Adjustments) -> None:
+        """Replace the voucher and what staff have set. Raises `OrderNotOpen`."""
+        self._require_open()
+        if adjustments != self.adjustments:
+            self.adjustments = adjustments
+            self._clear_recap()
+
+    def bill(self, rule: ShippingRule, terms: PriceTerms = NO_TERMS) -> Bill:
+        """Calculate the charges without changing the order.
+
+        Raises:
+            OrderIncomplete: it has no lines or no delivery method.
+            BadShippingRule, LocationNeeded, TooFar: it cannot be delivered to that address.
+        """
+        if not self.lines:
+            raise OrderIncomplete("the order is empty", missing="lines")
+        if self.delivery is None:
+            raise OrderIncomplete("the order has no delivery method", missing="delivery")
+        return price(self.lines, self.delivery, rule, self.adjustments, terms)
+
+    def show(self, rule: ShippingRule, *, at: datetime, terms: PriceTerms = NO_TERMS) -> Recap:
+        """Calculate the charges and record the recap that the customer will be shown.
+
+        Raises `OrderNotOpen`, and as `bill` does.
+        """
+        self._require_open()
+        bill = self.bill(rule, terms)
+        self.charges, self.included_charges = bill.charges, bill.included
+        self.deposit, self.ready = bill.deposit, terms.ready
+        self.shown, self.shown_at, self.asked_in = self.recap, at, None
+        return self.shown
+
+    def record_recap_reply(self, reply_id: ReplyId, recap: Recap) -> None:
+        """Record the reply that delivers the recap. An outdated recap is ignored."""
+        if self.is_open and self.shown == recap:
+            self.asked_in = reply_id
+
+    def confirm(
+        self,
+        agreed: Recap,
+        *,
+        number: str,
+        hold: timedelta,
+        at: datetime,
+        in_chat: bool = False,
+        note: str = "",
+        scheduled_for: datetime | None = None,
+    ) -> None:
+        """Confirm the order against the recap that the customer agreed to.
+
+        With ``in_chat``, the recap must have been sent in a reply: a regenerated recap that was
+        never sent cannot be confirmed. ``note`` is text that came with the confirmation, such as a
+        pick-up time, and is appended to the order's note. ``scheduled_for`` is the time that it
+        names; the stored hash then covers it.
+
+        Raises:
+            IllegalOrderTransition: the order is not a draft.
+            RecapOutdated: the recap differs from the order or is older than `RECAP_TTL`.
+        """
+        self._require_transition(OrderStatus.CONFIRMED)
+        if self.shown is None or self.shown_at is None or agreed != self.shown:
+            raise RecapOutdated
+        if in_chat and self.asked_in is None:
+            raise RecapOutdated
+        if self.recap != agreed or at - self.shown_at > RECAP_TTL:
+            raise RecapOutdated
+        if scheduled_for is not None:
+            self._add_agreed_time(scheduled_for)
+        if note.lower() not in self.note.lower():
+            notes = "; ".join(filter(None, (self.note, note)))
+            self.note = optional_line(
+                notes[: limits.ORDER_NOTE], field="note", longest=limits.ORDER_NOTE
+            )
+        self.status = OrderStatus.CONFIRMED
+        self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
+        self.confirmed_at, self.expires_at = at, self.reservation_start(at) + hold
+        self._record(
+            OrderConfirmed(
+                **self._event_fields(at),
+                number=self.number,
+                amount=self.total.amount,
+                currency=self.currency,
+                expires_at=self.expires_at,
+                payment_method=self.payment_method,
+            )
+        )
+
+    def _add_agreed_time(self, time: datetime) -> None:
+        """Add the time that came with the yes. Raises `RecapOutdated` if the recap has another."""
+        if self.delivery is None or self.delivery.scheduled_for not in (None, time):
+            raise RecapOutdated
+        self.delivery = replace(self.delivery, scheduled_for=time)
+        self.shown = self.recap
+
+    def _require_open(self) -> None:
+        if not self.is_open:
+            raise OrderNotOpen(status=self.status.value)
+
+    def _record_units(self, variant_id: VariantId, at: datetime) -> None:
+        units = self.units_of(variant_id)
+        self._record(OrderLineSet(**self._event_fields(at), variant_id=variant_id, quantity=units))
+
+    def _set_lines(self, lines: Iterable[OrderLine]) -> None:
+        if (changed := tuple(lines)) != self.lines:
+            self.lines = changed
+            self._clear_recap()
+
+    def _clear_recap(self) -> None:
+        """Clear the recap, and all charges but the discounts, which depend only on the lines."""
+        self.charges, self.included_charges = discounts(self.lines, self.adjustments), ()
+        self.deposit, self.ready = 0, None
+        self.shown = self.shown_at = self.asked_in = None
+
+    def _canonical(self) -> str:
+        delivery = self.delivery
+        return json.dumps(
+            {
+                "order": str(self.id),
+                "currency": self.currency,
+                "lines": sorted(map(canonical_line, self.lines)),
+                **({"replaces": str(self.replaces)} if self.replaces else {}),
+                "charges": [
+                    [each.kind, each.label, each.amount.amount]
+                    for each in (*self.charges, *self.included_charges)
+                ],
+                "total": self.total.amount,
+                "delivery": delivery
+                and [
+                    delivery.method,
+                    delivery.address,
+                    delivery.location and [delivery.location.latitude, delivery.location.longitude],
+                    *delivery.agreed_details(),
+                ],
+                "note": self.note,
+                **({"payment": self.payment_method} if self.payment_method else {}),
+                **({"deposit": self.deposit} if self.deposit else {}),
+                **({"ready": self.ready.day.isoformat()} if self.ready else {}),
+            },
+            ensure_ascii=False,
+            separators=(",", ":"),
+        )
+
+
+def _destination(delivery: Delivery) -> tuple[object, ...]:
+    """Return what a shipping fee from staff was set for."""
+    return delivery.method, delivery.address, delivery.location
+
+
+def _validate_quantity(quantity: int, max_quantity: int, *, others: int) -> None:
+    """Check a quantity, with the ``others`` units of the same variant, against the limit."""
+    if not 1 <= quantity <= min(max_quantity, MAX_QUANTITY) - others:
+        raise BadQuantity(most=max_quantity)

@@ -1,0 +1,389 @@
+"""The money of an order: what is due, and how it is paid, given up or taken back."""
+
+from datetime import datetime, timedelta
+
+from commerce_agent.domain.entities.orders.errors import (
+    BadOrder,
+    IllegalOrderTransition,
+)
+from commerce_agent.domain.entities.orders.state import OrderState
+from commerce_agent.domain.entities.orders.write_off import WriteOff, WriteOffKind
+from commerce_agent.domain.entities.payments.proof import NoProofWaiting
+from commerce_agent.domain.events.order_events import (
+    OrderCreditGranted,
+    OrderExpired,
+    OrderHoldExtended,
+    OrderPaid,
+    OrderPartPaid,
+    OrderProofReceived,
+    OrderProofRejected,
+    OrderRefunded,
+    OrderReopened,
+    OrderRestOverdue,
+    OrderRestRequested,
+    OrderReversed,
+    OrderWrittenOff,
+)
+from commerce_agent.domain.value_objects.deposits import DepositSettings
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.ready_day import not_before
+from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel import limits
+from shared.kernel.errors import Detail
+from shared.kernel.money import Money
+
+REST_TERM = DepositSettings().term
+"""Time to pay the rest of an order that has no due date and no agreed time."""
+
+
+class Settlement(OrderState):
+    """The part of `Order` that waits for payment and counts it."""
+
+    @property
+    def needs_proof(self) -> bool:
+        """True for a transfer or QRIS order."""
+        return self.payment_method is not None and self.payment_method.needs_proof
+
+    @property
+    def needs_link(self) -> bool:
+        """True if the order is paid through a provider's link or code."""
+        return self.payment_method is None or self.payment_method.needs_provider
+
+    @property
+    def awaits_cash(self) -> bool:
+        """True for a cash or COD order that is placed and not paid yet."""
+        return self.is_paid_at_hand_over and self.status is OrderStatus.CONFIRMED
+
+    @property
+    def is_part_paid(self) -> bool:
+        return self.status is OrderStatus.CONFIRMED and self.paid > 0
+
+    @property
+    def is_on_credit(self) -> bool:
+        """True for a placed order that waits for its `due_at` instead of expiring."""
+        # An order that is ready for pick-up stays ready when its only payment is reversed.
+        is_ready = self.fulfilment_status.is_dispatched and not self.is_paid_at_hand_over
+        is_held = self.paid > 0 or self.collect_later or is_ready
+        return self.status is OrderStatus.CONFIRMED and is_held
+
+    @property
+    def runs_unpaid(self) -> bool:
+        """True if the shop works on the order before it is paid in full."""
+        return self.awaits_cash or self.is_on_credit
+
+    @property
+    def unpaid_progress(self) -> OrderStatus | None:
+        """The status that an unpaid order, once begun, would have if it were paid."""
+        started = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+        return OrderStatus(self.fulfilment_status.value) if self.runs_unpaid and started else None
+
+    @property
+    def is_held_for_proof(self) -> bool:
+        """True if only a waiting proof keeps the reservation from ending."""
+        is_kept = self.is_on_credit or self.unpaid_progress is not None
+        has_no_end = self.holds_stock and self.expires_at is None
+        return self.proof_at is not None and has_no_end and not is_kept
+
+    @property
+    def accepts_proof(self) -> bool:
+        """True for an unpaid transfer or QRIS order. An expired one may have been paid late."""
+        is_unpaid = self.status in (OrderStatus.CONFIRMED, OrderStatus.EXPIRED)
+        return self.needs_proof and is_unpaid and self.called_off is None
+
+    @property
+    def amount_paid(self) -> Money:
+        return Money(self.paid, self.currency)
+
+    @property
+    def deposit_amount(self) -> Money | None:
+        return Money(self.deposit, self.currency) if self.deposit else None
+
+    @property
+    def written_off(self) -> Money:
+        return Money(sum(each.amount for each in self.write_offs), self.currency)
+
+    def written_off_as(self, kind: WriteOffKind) -> int:
+        return sum(each.amount for each in self.write_offs if each.kind is kind)
+
+    @property
+    def settled(self) -> int:
+        """The part of the total that needs no more money: paid, written off or refunded."""
+        return self.paid + self.written_off.amount + sum(each.amount for each in self.refunds.done)
+
+    @property
+    def outstanding(self) -> Money:
+        """The amount that would pay the order in full."""
+        return Money(max(self.total.amount - self.settled, 0), self.currency)
+
+    @property
+    def amount_due(self) -> Money:
+        """The customer's debt: zero once the order is paid or has ended."""
+        is_owed = self.status in (OrderStatus.DRAFT, OrderStatus.CONFIRMED)
+        return self.outstanding if is_owed else Money(0, self.currency)
+
+    @property
+    def is_deposit_due(self) -> bool:
+        """True if less than all that is outstanding is asked for next."""
+        return self.due_now != self.outstanding
+
+    @property
+    def due_now(self) -> Money:
+        """The next payment: the unpaid part of the deposit, or else all that is outstanding."""
+        is_started = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+        is_deposit_next = not (is_started or self.collect_later or self.rest_asked_at)
+        if is_deposit_next and 0 < self.deposit - self.paid < self.outstanding.amount:
+            return Money(self.deposit - self.paid, self.currency)
+        return self.outstanding
+
+    def hold_until(self, until: datetime, *, at: datetime) -> None:
+        """Extend the stock reservation while a payment is in progress or its status is unknown.
+
+        Raises:
+            IllegalOrderTransition: the order has no reserved stock.
+        """
+        if not self.holds_stock:
+            raise IllegalOrderTransition(
+                Detail(
+                    "an order that is %(status)s has no reserved stock", status=self.status.value
+                )
+            )
+        if self.is_on_credit and self.called_off is None:
+            return
+        self.expires_at = until
+        self._record(OrderHoldExtended(**self._event_fields(at), expires_at=until))
+
+    def receive_proof(self, *, at: datetime, is_reserved_again: bool = False) -> None:
+        """Wait for staff to check a payment proof. Raises `IllegalOrderTransition`.
+
+        ``is_reserved_again`` says that the caller has reserved an expired order's stock for it.
+        """
+        if self.number is None:
+            raise IllegalOrderTransition("the order is not waiting for a transfer or QRIS payment")
+        self.proof_at = self.proof_at or at
+        if (self.holds_stock or is_reserved_again) and self.called_off is None:
+            self.expires_at = None
+        self._record(OrderProofReceived(**self._event_fields(at), number=self.number or ""))
+
+    def close_proof(self, *, hold: timedelta, at: datetime) -> None:
+        """Wait for payment again, with a new reservation time. Raises `NoProofWaiting`.
+
+        An expired order gets none: the reservation for its late proof ends now.
+        """
+        if self.proof_at is None:
+            raise NoProofWaiting
+        if self.is_held_for_proof:
+            is_expired = self.status is OrderStatus.EXPIRED
+            self.expires_at = at if is_expired else self.reservation_start(at) + hold
+        self.proof_at = None
+
+    def reject_proof(self, *, actor: str, hold: timedelta, at: datetime) -> None:
+        """Do as `close_proof`, because the money has not arrived."""
+        self.close_proof(hold=hold, at=at)
+        self._record(
+            OrderProofRejected(**self._event_fields(at), number=self.number or "", actor=actor)
+        )
+
+    def expire(self, *, at: datetime) -> None:
+        """Expire an unpaid order. Raises `IllegalOrderTransition`, also before ``expires_at``."""
+        self._require_transition(OrderStatus.EXPIRED)
+        if not self.is_overdue(at):
+            raise IllegalOrderTransition("the order's stock reservation has not expired yet")
+        self.status = OrderStatus.EXPIRED
+        self._record(OrderExpired(**self._event_fields(at), number=self.number or ""))
+
+    def receive(
+        self, amount: int, *, at: datetime, term: timedelta = REST_TERM, is_carried: bool = False
+    ) -> None:
+        """Count money that was applied to the order. `pay` follows if nothing is outstanding.
+
+        After a part payment the order no longer expires. An expired one is placed again, so the
+        caller must have reserved its stock.
+
+        Raises:
+            IllegalOrderTransition: the order does not wait for payment.
+            BadOrder: the amount is more than is outstanding.
+        """
+        self._require_settles(amount)
+        self.paid += amount
+        if not self.outstanding.amount:
+            return
+        self.status = OrderStatus.CONFIRMED
+        self._start_credit(at, term)
+        self._record(
+            OrderPartPaid(
+                **self._event_fields(at),
+                number=self.number or "",
+                amount=amount,
+                amount_due=self.amount_due.amount,
+                currency=self.currency,
+                is_carried=is_carried,
+            )
+        )
+
+    def withdraw(self, amount: int) -> None:
+        """Count money that no longer pays the order. The caller decides what becomes of it."""
+        self.paid -= amount
+
+    def write_off(
+        self, amount: int, kind: WriteOffKind, *, reason: str, actor: str, at: datetime
+    ) -> None:
+        """Give up a part of the total. Raises `BadText`, and as `receive` does."""
+        self._require_settles(amount)
+        reason = optional_line(reason, field="reason", longest=limits.ORDER_REASON)
+        self.write_offs += (WriteOff(kind=kind, amount=amount, reason=reason, actor=actor, at=at),)
+        self._record(
+            OrderWrittenOff(
+                **self._event_fields(at),
+                number=self.number or "",
+                kind=kind.value,
+                amount=amount,
+                currency=self.currency,
+                actor=actor,
+            )
+        )
+
+    def allow_collect_later(
+        self,
+        *,
+        at: datetime,
+        due_at: datetime | None = None,
+        term: timedelta = REST_TERM,
+        actor: str = "",
+    ) -> None:
+        """Let the goods leave before they are paid. Raises `IllegalOrderTransition`."""
+        if self.status is not OrderStatus.CONFIRMED or self.called_off is not None:
+            raise IllegalOrderTransition(
+                "only an order that awaits payment can be collected later", status=self.status.value
+            )
+        if self.collect_later and due_at in (None, self.due_at):
+            return
+        self.collect_later, self.rest_asked_at = True, None
+        self.due_at = due_at or self.due_at or not_before(self.ready, at + term)
+        self._start_credit(at)
+        self._record(
+            OrderCreditGranted(
+                **self._event_fields(at), number=self.number or "", due_at=self.due_at, actor=actor
+            )
+        )
+
+    def request_rest(self, *, at: datetime, actor: str = "") -> None:
+        """Note that the customer is asked for all that is outstanding."""
+        self.rest_asked_at = at
+        self._record(
+            OrderRestRequested(**self._event_fields(at), number=self.number or "", actor=actor)
+        )
+
+    def report_overdue(self, *, at: datetime) -> None:
+        self._record(
+            OrderRestOverdue(
+                **self._event_fields(at),
+                number=self.number or "",
+                amount_due=self.amount_due.amount,
+                currency=self.currency,
+            )
+        )
+
+    def pay(self, *, at: datetime, keeps_proof: bool = False) -> None:
+        """Mark the order as paid. Raises `IllegalOrderTransition`.
+
+        A cash or COD order's proof keeps waiting: its customer may have paid twice.
+        """
+        self._require_transition(OrderStatus.PAID)
+        self.status, self.expires_at = OrderStatus.PAID, None
+        if not (keeps_proof or self.is_paid_at_hand_over):
+            self.proof_at = None
+        if self.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
+            self.status = OrderStatus(self.fulfilment_status.value)
+        self._record(
+            OrderPaid(
+                **self._event_fields(at),
+                number=self.number or "",
+                amount=self.total.amount,
+                currency=self.currency,
+                is_correction=at == self.corrected_at,
+            )
+        )
+
+    def refund(self, *, at: datetime) -> None:
+        """Mark the order as fully refunded. Raises `IllegalOrderTransition`."""
+        self._require_transition(OrderStatus.REFUNDED)
+        self.status = OrderStatus.REFUNDED
+        self._record(
+            OrderRefunded(
+                **self._event_fields(at),
+                number=self.number or "",
+                amount=self.total.amount,
+                currency=self.currency,
+            )
+        )
+
+    def reverse(self, *, at: datetime) -> None:
+        """Mark the order as refunded by a provider reversal. Raises `IllegalOrderTransition`."""
+        self._require_transition(OrderStatus.REFUNDED)
+        self.status, self.is_reversed = OrderStatus.REFUNDED, True
+        self._record(
+            OrderReversed(
+                **self._event_fields(at),
+                number=self.number or "",
+                amount=self.total.amount,
+                currency=self.currency,
+            )
+        )
+
+    @property
+    def can_reopen(self) -> bool:
+        """True if the order would wait for payment again after a reversal."""
+        return self.status.is_paid or self.status is OrderStatus.CONFIRMED
+
+    def reopen(self, *, hold: timedelta, at: datetime) -> None:
+        """Wait for payment again, after money was withdrawn. Write-offs are taken back.
+
+        This change is outside the `OrderStatus` transitions. An order that `runs_unpaid` keeps its
+        fulfilment, and one that has left the shop is collected later. Any other begins again.
+
+        Raises:
+            IllegalOrderTransition: the order has ended.
+        """
+        if not self.can_reopen:
+            raise IllegalOrderTransition(
+                Detail("an order that is %(status)s cannot be reopened", status=self.status.value)
+            )
+        self.status = OrderStatus.CONFIRMED
+        for kind in WriteOffKind:
+            if amount := self.written_off_as(kind):
+                self.write_offs += (
+                    WriteOff(kind=kind, amount=-amount, reason="", actor="", at=at),
+                )
+        is_ready = self.is_pick_up and self.fulfilment_status is FulfilmentStatus.SHIPPED
+        if self.fulfilment_status.is_dispatched and not (is_ready or self.is_paid_at_hand_over):
+            self.collect_later = True
+        if not self.runs_unpaid:
+            self.fulfilment_status = FulfilmentStatus.UNFULFILLED
+        if self.is_on_credit:
+            self._start_credit(at)
+        else:
+            self.due_at = self.rest_asked_at = None
+            if self.called_off is None or self.expires_at is None:
+                expires = self.fulfilment_status is FulfilmentStatus.UNFULFILLED
+                self.expires_at = self.reservation_start(at) + hold if expires else None
+        self._record(
+            OrderReopened(
+                **self._event_fields(at), number=self.number or "", expires_at=self.expires_at
+            )
+        )
+
+    def _require_settles(self, amount: int) -> None:
+        self._require_transition(OrderStatus.PAID)
+        if not 0 < amount <= self.outstanding.amount:
+            raise BadOrder(
+                "The amount must be more than zero and at most what is still due.",
+                due=self.outstanding.amount,
+            )
+
+    def _start_credit(self, at: datetime, term: timedelta = REST_TERM) -> None:
+        """Replace the expiry with a due date: the agreed time, or else after ``term``."""
+        agreed = self.delivery.scheduled_for if self.delivery else None
+        due_at = agreed if agreed and agreed > at else at + term
+        self.due_at = self.due_at or not_before(self.ready, due_at)
+        if self.called_off is None:  # a pending cancellation is finished at that time
+            self.expires_at = None

@@ -1,0 +1,164 @@
+"""The fields of an order, and what its basket, settlement and fulfilment all read."""
+
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import TypedDict
+
+from commerce_agent.domain.entities.orders.errors import (
+    IllegalOrderTransition,
+)
+from commerce_agent.domain.entities.orders.line import (
+    OrderLine,
+)
+from commerce_agent.domain.entities.orders.write_off import WriteOff
+from commerce_agent.domain.services.pricing import (
+    Charge,
+    total,
+)
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReplyId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
+from commerce_agent.domain.value_objects.orders.corrections import (
+    RequestedCorrection,
+)
+from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay, not_before
+from commerce_agent.domain.value_objects.orders.selling import Recap
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.pricing import Adjustments, Refunds
+from shared.kernel.errors import Detail
+from shared.kernel.events import Aggregate
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+
+@dataclass(eq=False, kw_only=True)
+class OrderState(Aggregate):
+    """The stored part of `Order`."""
+
+    id: OrderId
+    tenant_id: TenantId
+    customer_id: CustomerId
+    currency: str
+    created_at: datetime
+    status: OrderStatus = OrderStatus.DRAFT
+    number: str | None = None
+    """Human-readable number such as ``KB-2611-0042``, assigned on confirmation."""
+    lines: tuple[OrderLine, ...] = ()
+    delivery: Delivery | None = None
+    charges: tuple[Charge, ...] = ()
+    note: str = ""
+    is_test: bool = False
+    """Placed through a test channel: it moves no stock or real money and stays out of reports."""
+    shown: Recap | None = None
+    shown_at: datetime | None = None
+    asked_in: ReplyId | None = None
+    """The reply that delivers the recap to the customer; ``None`` if staff showed it."""
+    confirmed_at: datetime | None = None
+    expires_at: datetime | None = None
+    """End of the stock reservation of a confirmed order."""
+    called_off: CancellationRequest | None = None
+    tracking: str = ""
+    is_reversed: bool = False
+    """True if a refunded order's payment was reversed by the provider, not refunded by staff."""
+    version: int = 1
+    payment_method: PaymentMethod | None = None
+    """``None`` if the shop offers only payment links, or staff placed the order without one."""
+    fulfilment_status: FulfilmentStatus = FulfilmentStatus.UNFULFILLED
+    proof_at: datetime | None = None
+    """Since when a payment proof waits for staff. The reservation does not expire meanwhile."""
+    adjustments: Adjustments = field(default_factory=Adjustments)
+    included_charges: tuple[Charge, ...] = ()
+    """Tax and service charge that the prices already contain. They add nothing to the total."""
+    replaces: OrderId | None = None
+    """The unpaid order that this one changes. Confirming this order cancels that one."""
+    replaces_number: str = ""
+    is_quiet_change: bool = False
+    """Staff began this change and asked that the customer is not told of it."""
+    refunds: Refunds = field(default_factory=Refunds)
+    paid: int = 0
+    """The money applied to the order, less what was refunded, reversed or taken off again."""
+    write_offs: tuple[WriteOff, ...] = ()
+    deposit: int = 0
+    """The part of the total that is asked for first; zero if all of it is."""
+    due_at: datetime | None = None
+    """When the rest is due. An order that is part-paid or collected later always has one."""
+    collect_later: bool = False
+    """The goods may leave the shop before they are paid."""
+    rest_asked_at: datetime | None = None
+    ready: ReadyDay | None = None
+    corrected_at: datetime | None = None
+    """The time of the last correction by staff."""
+    requested: RequestedCorrection | None = None
+
+    @property
+    def is_open(self) -> bool:
+        """True while the order is a draft and its lines can change."""
+        return self.status is OrderStatus.DRAFT
+
+    @property
+    def holds_stock(self) -> bool:
+        """True while the order's units are reserved: it is unpaid and still in the shop.
+
+        An expired order holds them only for a late proof, and has no ``expires_at`` meanwhile.
+        """
+        if self.status is OrderStatus.EXPIRED:
+            return self.proof_at is not None and self.expires_at is None
+        return self.status.holds_stock and not self.fulfilment_status.is_dispatched
+
+    @property
+    def is_paid_at_hand_over(self) -> bool:
+        """True for a cash or COD order."""
+        return self.payment_method is not None and self.payment_method.is_paid_at_hand_over
+
+    @property
+    def is_pick_up(self) -> bool:
+        return self.delivery is not None and self.delivery.method is DeliveryMethod.PICK_UP
+
+    def is_overdue(self, at: datetime) -> bool:
+        """Check whether the stock reservation has expired without payment."""
+        return self.holds_stock and self.expires_at is not None and at >= self.expires_at
+
+    @property
+    def subtotal(self) -> Money:
+        """The sum of the lines, without charges."""
+        return sum((each.amount for each in self.lines), Money(0, self.currency))
+
+    @property
+    def total(self) -> Money:
+        """The amount the customer pays, including charges."""
+        return total(self.subtotal, self.charges)
+
+    def reservation_start(self, at: datetime, scheduled_for: datetime | None = None) -> datetime:
+        """Count from the agreed time or ready day for cash and COD, which are paid no earlier."""
+        agreed = scheduled_for or (self.delivery.scheduled_for if self.delivery else None)
+        return not_before(self.ready, max(at, agreed or at)) if self.is_paid_at_hand_over else at
+
+    def _require_transition(self, target: OrderStatus) -> None:
+        if not self.status.can_transition_to(target):
+            raise IllegalOrderTransition(
+                Detail(
+                    "an order that is %(status)s cannot become %(target)s",
+                    status=self.status.value,
+                    target=target.value,
+                ),
+                status=self.status.value,
+                target=target.value,
+            )
+
+    def _event_fields(self, at: datetime) -> "_EventFields":
+        return {
+            "tenant_id": self.tenant_id,
+            "occurred_at": at,
+            "order_id": self.id,
+            "customer_id": self.customer_id,
+        }
+
+
+class _EventFields(TypedDict):
+    """Fields common to all order events."""
+
+    tenant_id: TenantId
+    occurred_at: datetime
+    order_id: OrderId
+    customer_id: CustomerId
