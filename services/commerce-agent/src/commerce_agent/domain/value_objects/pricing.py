@@ -283,6 +283,8 @@ class Refund:
     shares: tuple[Share, ...]
     at: datetime
     is_exchange: bool = False
+    is_credit: bool = False
+    """True if it lowered what the customer still had to pay, so that no money moved."""
 
     @property
     def amount(self) -> int:

@@ -94,6 +94,7 @@ def refunds_row(refunds: pricing.Refunds) -> Row:
     done = [
         {"at": each.at.isoformat(), "shares": [asdict(share) for share in each.shares]}
         | ({"is_exchange": True} if each.is_exchange else {})
+        | ({"is_credit": True} if each.is_credit else {})
         for each in refunds.done
     ]
     row = {"done": done, "asked": refunds.asked, "owed": [asdict(each) for each in refunds.owed]}
@@ -107,6 +108,7 @@ def to_refunds(row: Mapping[str, Any]) -> pricing.Refunds:
             tuple(pricing.Share(**share) for share in each["shares"]),
             datetime.fromisoformat(each["at"]),
             each.get("is_exchange", False),
+            each.get("is_credit", False),
         )
         for each in row.get("done", ())
     )

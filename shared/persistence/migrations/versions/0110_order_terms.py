@@ -1,0 +1,12 @@
+"""order_terms."""
+
+revision = "0110"
+down_revision = "0109"
+
+
+def upgrade() -> None:
+    pass
+
+
+def downgrade() -> None:
+    pass

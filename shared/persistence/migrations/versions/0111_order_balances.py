@@ -1,0 +1,12 @@
+"""order_balances."""
+
+revision = "0111"
+down_revision = "0110"
+
+
+def upgrade() -> None:
+    pass
+
+
+def downgrade() -> None:
+    pass

@@ -1,0 +1,12 @@
+"""expenses."""
+
+revision = "0112"
+down_revision = "0111"
+
+
+def upgrade() -> None:
+    pass
+
+
+def downgrade() -> None:
+    pass

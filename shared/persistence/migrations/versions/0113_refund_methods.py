@@ -1,0 +1,12 @@
+"""refund_methods."""
+
+revision = "0113"
+down_revision = "0112"
+
+
+def upgrade() -> None:
+    pass
+
+
+def downgrade() -> None:
+    pass

@@ -1,0 +1,12 @@
+"""return_endings."""
+
+revision = "0114"
+down_revision = "0113"
+
+
+def upgrade() -> None:
+    pass
+
+
+def downgrade() -> None:
+    pass

@@ -1,0 +1,12 @@
+"""books."""
+
+revision = "0115"
+down_revision = "0114"
+
+
+def upgrade() -> None:
+    pass
+
+
+def downgrade() -> None:
+    pass

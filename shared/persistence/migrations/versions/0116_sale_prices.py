@@ -1,0 +1,12 @@
+"""sale_prices."""
+
+revision = "0116"
+down_revision = "0115"
+
+
+def upgrade() -> None:
+    pass
+
+
+def downgrade() -> None:
+    pass

@@ -1,0 +1,12 @@
+"""custom_lines."""
+
+revision = "0117"
+down_revision = "0116"
+
+
+def upgrade() -> None:
+    pass
+
+
+def downgrade() -> None:
+    pass
