@@ -23,6 +23,7 @@ class PriceKind(StrEnum):
     REGULAR = "regular"
     QUANTITY = "quantity"
     PRICE_LIST = "price_list"
+    SALE = "sale"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -60,7 +61,7 @@ class OrderLine:
 
     @property
     def regular_unit_price(self) -> Money:
-        """The unit price without a quantity price or a price list."""
+        """The unit price without a sale, a quantity price or a price list."""
         return Money(self.unit_price.amount + self.saving, self.unit_price.currency)
 
     @property

@@ -1,4 +1,4 @@
-"""Chooses each line's price: the lowest of the regular, the quantity and the price-list price."""
+"""Chooses each line's price: the lowest of the regular, sale, quantity and price-list price."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
@@ -8,6 +8,7 @@ from commerce_agent.domain.entities.catalogue.price_list import CustomerPrices
 from commerce_agent.domain.entities.orders.line import OrderLine, PriceKind
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, price_for
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from shared.kernel.money import Money
 
 
 def units_by_product(lines: Iterable[OrderLine]) -> Counter[ProductId]:
@@ -24,6 +25,8 @@ class LowerPrices:
 
     by_quantity: Mapping[VariantId, Sequence[QuantityPrice]] = field(default_factory=dict)
     for_customer: CustomerPrices = field(default_factory=CustomerPrices)
+    on_sale: Mapping[VariantId, Money] = field(default_factory=dict)
+    """The prices of the sales that were running when these prices were read."""
 
     def apply(self, lines: Iterable[OrderLine]) -> tuple[OrderLine, ...]:
         """Price all lines of an order, starting from the regular price that each one has."""
@@ -36,6 +39,7 @@ class LowerPrices:
         regular = replace(line.unit_price, amount=amount)
         prices = {  # of equal prices, the first names the kind
             PriceKind.REGULAR: regular,
+            PriceKind.SALE: self.on_sale.get(line.variant_id, regular),
             PriceKind.PRICE_LIST: self.for_customer.price_of(line.variant_id, regular),
             PriceKind.QUANTITY: price_for(
                 units, regular, self.by_quantity.get(line.variant_id, ())

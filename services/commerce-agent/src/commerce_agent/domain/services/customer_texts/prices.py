@@ -18,6 +18,7 @@ _TEXTS: Final = {
     "id": {
         "quantity": "Harga grosir {price} (normal {regular})",
         "price_list": "Harga reseller {price} (normal {regular})",
+        "sale": "Harga promo {price} (normal {regular})",
         "ready_on": "Siap pada: {day}",
         "minimum": "⚠️ Minimal pesanan {name} adalah {minimum}, di keranjang baru ada {quantity}."
         " Mau tambah {missing} lagi?",
@@ -25,6 +26,7 @@ _TEXTS: Final = {
     "en": {
         "quantity": "Quantity price {price} each (normally {regular})",
         "price_list": "Reseller price {price} each (normally {regular})",
+        "sale": "Sale price {price} each (normally {regular})",
         "ready_on": "Ready on: {day}",
         "minimum": "⚠️ The minimum order for {name} is {minimum}, and your basket has {quantity}."
         " Would you like to add {missing} more?",
@@ -33,7 +35,7 @@ _TEXTS: Final = {
 
 
 def lower_price_text(line: OrderLine, language: str) -> str:
-    """Name the quantity price or the reseller price of a line that has one."""
+    """Name the sale, quantity or reseller price of a line that has one."""
     return _words(language)[line.price_kind].format(
         price=format_money(line.unit_price, language),
         regular=format_money(line.regular_unit_price, language),
