@@ -33,13 +33,15 @@ from commerce_agent.domain.entities.order_return import (
 )
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.orders.exchanges import (
+    price_return,
+    require_for_sale,
+    wanted_item,
+)
 from commerce_agent.domain.services.returns import (
     credit_shares,
     items_of,
-    price_return,
-    require_for_sale,
     returnable,
-    wanted_item,
 )
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
