@@ -237,7 +237,7 @@ DOORS = (
             "tests/integration/llm_worker/test_providers.py"
             "::test_the_sdk_tries_nothing_again[openai]",
         ),
-        says="assert len(provider.llm.requests) == 2",
+        says="assert len(provider.llm.requests) == 1",
     ),
     Mutant(
         name="groups-answered",
