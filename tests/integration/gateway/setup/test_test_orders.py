@@ -50,6 +50,16 @@ async def test_it_takes_no_real_number_whatever_the_prefix(gateway_db, shop, ord
     assert re.fullmatch(r"TEST-(?!0000)\d{4}-0001", (await orders_api.confirmed(1))["number"])
 
 
+async def test_its_tickets_take_no_real_number(orders_api, chat):
+    numbers = []
+    for links in ({}, {"conversation_id": str(chat.id)}) * 2:
+        ticket = {"subject": "Tes"} | links
+        opened = await orders_api.http.post("/v1/crm/tickets", json=ticket, headers=orders_api.key)
+        numbers.append(opened.json()["number"])
+
+    assert numbers == [1, 9_000_001, 2, 9_000_002]
+
+
 async def test_it_is_finished_from_its_own_page(http, gateway_db, orders_api, owner, chat, page):
     link = partial(http.get, "/console/orders/test", headers=owner)
     assert (await link()).headers["location"] == "/console/orders?tests=true"

@@ -58,8 +58,8 @@ class TicketRepository(Protocol):
         """Find a ticket by source key. Concurrent calls serialize, so there is at most one."""
         ...
 
-    async def next_number(self) -> int:
-        """Allocate the shop's next ticket number, from 1. The commit consumes it."""
+    async def next_number(self, customer_id: CustomerId | None = None) -> int:
+        """Allocate the next ticket number: from 1, or from 9000001 for a test customer."""
         ...
 
     async def place(self, ticket: Ticket, *, after: TicketId | None) -> None:

@@ -12,7 +12,7 @@ async def open_ticket(uow: UnitOfWork, draft: TicketDraft, *, opened_by: str) ->
         existing = await uow.tickets.find_by_source(draft.source_key)
         if existing is not None:
             return existing
-    number = await uow.tickets.next_number()
+    number = await uow.tickets.next_number(draft.links.customer_id)
     board = draft.board_id or (await uow.ticket_boards.default()).id
     tenant = await uow.tenants.get(uow.tx.tenant_id)
     ticket = Ticket.open(

@@ -26,6 +26,7 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     write_changes,
 )
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
 from commerce_agent.infrastructure.persistence.tickets.tables import (
     ticket_comments,
     ticket_events,
@@ -64,6 +65,11 @@ _PLACE_AFTER = text(
     WHERE tenant_id = :tenant AND id = :ticket
     """
 )
+_IS_REAL_CUSTOMER = text(
+    f"SELECT {not_test_customer('c', 'id')} FROM customers c"  # noqa: S608 - constants
+    " WHERE c.tenant_id = :tenant AND c.id = :customer"
+)
+_TEST_NUMBERS_AFTER = 9_000_000
 _MAX_TICKETS_IN_CHAT = 5
 """The maximum number of a customer's tickets that are listed in a chat."""
 _CLOCKS = ("first_reply", "resolution")
@@ -131,8 +137,14 @@ class SqlTicketRepository:
         )
         return new or await self._first(tickets.c.source_key == source_key)
 
-    async def next_number(self) -> int:
-        return await self._lock_counter(step=1)
+    async def next_number(self, customer_id: CustomerId | None = None) -> int:
+        values = {"tenant": self._tenant_id, "customer": customer_id}
+        if customer_id is None or await self._connection.scalar(_IS_REAL_CUSTOMER, values):
+            return await self._lock_counter(step=1)
+        await self._lock_counter(step=0)
+        stored = select(func.max(tickets.c.number)).filter_by(tenant_id=self._tenant_id)
+        unsaved = (each.number for each in self._identity_map.new())
+        return max(_TEST_NUMBERS_AFTER, await self._connection.scalar(stored) or 0, *unsaved) + 1
 
     async def place(self, ticket: Ticket, *, after: TicketId | None) -> None:
         await self._lock_counter(step=0)
