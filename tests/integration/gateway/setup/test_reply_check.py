@@ -34,3 +34,16 @@ async def test_a_shop_has_a_checking_model_unless_it_declines(http, shop, gatewa
     await http.put(url, json={"llm_config_name": None}, headers=key)
     reset = await http.delete(url, headers=key)
     assert reset.json() == {"mode": "default", "llm_config_name": "smart"}
+
+
+async def test_a_shop_cannot_be_switched_to_an_unknown_model(http, shop, gateway_db):
+    key = await a_key(gateway_db, shop, "tenant:read", "tenant:write")
+    base = f"/v1/crm/tenants/{shop.slug}"
+    before = (await http.get(base, headers=key)).json()
+
+    refused = await http.patch(base, json={"name": "Baru", "llm_config_name": "typo"}, headers=key)
+    invalid = await http.patch(base, json={"name": 5}, headers=key)
+
+    assert is_problem(refused, 422, "unknown_model")
+    assert len(invalid.json()["errors"]) == 1
+    assert (await http.get(base, headers=key)).json() == before

@@ -223,6 +223,11 @@ def _same_address(one: LLMConfig, other: LLMConfig) -> bool:
     return (one.provider, one.base_url) == (other.provider, other.base_url)
 
 
+class UnknownModel(Invalid):
+    code = "unknown_model"
+    message = "No active model has this name."
+
+
 class BadCheckingModel(Invalid):
     code = "bad_checking_model"
     message = "This model cannot check replies."
@@ -246,12 +251,17 @@ async def choose_checking_model(
         BadCheckingModel: the shop has no such active model, or it is the offline model.
     """
     if name is not None:
-        try:
-            config = await models.get(tenant_id, name)
-        except LLMConfigNotFound as error:
-            raise BadCheckingModel(
-                Detail("There is no active model named %(name)s.", name=name)
-            ) from error
+        config = await require_model(models, tenant_id, name, BadCheckingModel)
         if not config.provider.is_remote:
             raise BadCheckingModel("The offline demo model cannot check replies.")
     await tenants.set_checking_model(tenant_id, name)
+
+
+async def require_model(
+    models: LLMConfigs, tenant_id: TenantId, name: str, error: type[Invalid] = UnknownModel
+) -> LLMConfig:
+    """Return the active model that a setting names, or raise ``error``."""
+    try:
+        return await models.get(tenant_id, name)
+    except LLMConfigNotFound as cause:
+        raise error(Detail("There is no active model named %(name)s.", name=name)) from cause

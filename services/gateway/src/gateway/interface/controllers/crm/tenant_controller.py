@@ -8,6 +8,7 @@ from pydantic import Field
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.tenant import ShopProfile, Tenant
+from gateway.application.services.llm.configs import LLMConfigs, require_model
 from gateway.crm.dependencies import (
     OperatedTenant,
     Operator,
@@ -150,9 +151,18 @@ async def get_tenant(
     return shop
 
 
+async def _checked_update(
+    body: TenantUpdate, tenant: Writer, tenants: Service[TenantService], models: Service[LLMConfigs]
+) -> TenantUpdate:
+    name = body.llm_config_name
+    if name and name != (await tenants.get(tenant)).llm_config_name:
+        await require_model(models, tenant, name)
+    return body
+
+
 @router.patch("/{tenant_id}", response_model=TenantResponse, responses=errors(409, 412))
 async def update_tenant(
-    body: TenantUpdate,
+    body: Annotated[TenantUpdate, Depends(_checked_update)],
     tenant: Writer,
     tenants: Service[TenantService],
     expected: ExpectedVersion,
@@ -160,7 +170,8 @@ async def update_tenant(
 ) -> Tenant:
     """Update a shop's settings and profile.
 
-    The currency cannot be changed, because prices are stored in it.
+    The currency cannot be changed, because prices are stored in it. Returns 422 `unknown_model`
+    if `llm_config_name` changes to a name that no active model has.
     """
     changes = body.changes()
     if profile := changes.pop("profile", None):
