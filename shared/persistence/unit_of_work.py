@@ -1,6 +1,10 @@
 """The tenant-scoped transaction on which every service's unit of work is built."""
 
 import asyncio
+from collections.abc import AsyncIterator
+from contextlib import AbstractAsyncContextManager, AsyncExitStack, asynccontextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
 from types import TracebackType
@@ -55,10 +59,15 @@ class Transaction:
         self._events: list[DomainEvent] = []
         self._tasks: list[Task] = []
         self._claim: Claim | None = None
+        self._outer: Transaction | None = None
 
     async def __aenter__(self) -> Self:
-        set_tenant = f"SET LOCAL app.tenant = '{UUID(str(self.tenant_id))}'"
-        self._scope = connection(self._database.engine, set_tenant)
+        group = _GROUP.get()
+        if group is not None and group.task is asyncio.current_task():
+            self._outer = await group.transaction(self._database, self.tenant_id)
+            self._scope = _savepoint(self._outer.connection)
+        else:
+            self._scope = _begin(self._database, self.tenant_id)
         self.connection = await self._scope.__aenter__()
         return self
 
@@ -117,6 +126,12 @@ class Transaction:
         """
         if self._events or self._tasks or self._claim is not None:
             await self._close()
+        if self._outer is not None:
+            await self.connection.exec_driver_sql("RELEASE part")
+            await self.connection.exec_driver_sql("SAVEPOINT part")
+            self._outer._queues |= self._queues
+            self._outer._later_wake_ups += self._later_wake_ups
+            return
         await commit(self.connection)
         while self._later_wake_ups:
             self._database.wake_within(*self._later_wake_ups.pop())
@@ -143,6 +158,59 @@ class Transaction:
             if outcome is Finish.LOST:
                 raise ClaimLost
             self._finished(claim, outcome)
+
+
+@dataclass
+class _Group:
+    """The one transaction of an `all_or_nothing` block. It begins with the block's first."""
+
+    task: asyncio.Task[Any] | None
+    stack: AsyncExitStack
+    outer: Transaction | None = None
+
+    async def transaction(self, database: Database, tenant_id: TenantId) -> Transaction:
+        if self.outer is None:
+            self.outer = Transaction(database, tenant_id)
+            self.outer.connection = await self.stack.enter_async_context(
+                _begin(database, tenant_id)
+            )
+        if self.outer.tenant_id != tenant_id:
+            raise RuntimeError("all_or_nothing covers only one tenant")
+        return self.outer
+
+
+_GROUP: ContextVar[_Group | None] = ContextVar("transaction_group", default=None)
+
+
+@asynccontextmanager
+async def all_or_nothing() -> AsyncIterator[None]:
+    """Commit every `Transaction` of the block together at its end, or none if it raises.
+
+    It is for a form that calls several use cases. They must make no network call.
+    """
+    async with AsyncExitStack() as stack:
+        group = _Group(asyncio.current_task(), stack)
+        stack.callback(_GROUP.reset, _GROUP.set(group))
+        yield
+        if group.outer is not None:
+            await group.outer.commit()
+
+
+def _begin(database: Database, tenant_id: TenantId) -> AbstractAsyncContextManager[AsyncConnection]:
+    return connection(database.engine, f"SET LOCAL app.tenant = '{UUID(str(tenant_id))}'")
+
+
+@asynccontextmanager
+async def _savepoint(opened: AsyncConnection) -> AsyncIterator[AsyncConnection]:
+    """Undo what the block wrote after its last commit."""
+    await opened.exec_driver_sql("SAVEPOINT part")
+    try:
+        yield opened
+    finally:
+        if not (opened.invalidated or driver_of(opened).is_spoiled):
+            driver_of(opened).deferred = ()
+            await opened.exec_driver_sql("ROLLBACK TO part")
+            await opened.exec_driver_sql("RELEASE part")
 
 
 def _claim_values(claim: Claim | None) -> dict[str, Any]:

@@ -104,3 +104,14 @@ async def test_the_page_says_when_the_budget_is_spent(ai, limit):
 async def test_the_audit_log_shows_the_budget_in_rupiah(http, owner, ai):
     await ai.save(budget="34rb")
     assert "US$2.00 (≈ Rp34.000)" in await text_of(http, "/console/settings/audit-log", owner)
+
+
+async def test_a_refused_part_of_the_form_saves_nothing(ai):
+    before = await ai.nanos()
+
+    by_checker = await ai.save(persona="Mbak Sari", checker="offline", budget="50.000")
+    by_words = await ai.save(hand_over_words="x" * 500, checker="", budget="50.000")
+
+    assert [*field_errors(by_checker), *field_errors(by_words)] == ["checker", "hand_over_words"]
+    assert "Mbak Sari" not in await ai.page()
+    assert await ai.nanos() == before

@@ -14,7 +14,7 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Queue, Task
 from shared.persistence.database import Database, DatabaseUnavailable, open_database
-from shared.persistence.unit_of_work import Transaction
+from shared.persistence.unit_of_work import Transaction, all_or_nothing
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 TENANT = TenantId(new_id())
@@ -105,6 +105,34 @@ async def test_events_and_work_are_there_with_the_commit(
     assert work["generation"] == 2
     assert int(event["xid"]) % 2**32 == int(work["xid"]), "one transaction"
     assert bell.rung == [Queue.CRM_TASKS]
+
+
+async def write_twice(database, bell, *, then_fail):
+    async with all_or_nothing():
+        async with Transaction(database, TENANT) as tx:
+            await tx.enqueue(TASK)
+            await tx.commit()
+        async with Transaction(database, TENANT) as tx:  # without a commit
+            await tx.connection.execute(text("DELETE FROM queue_messages"))
+        async with Transaction(database, TENANT) as tx:
+            tx.record(EVENT)
+            await tx.commit()
+        assert bell.rung == []
+        if then_fail:
+            raise ZeroDivisionError
+
+
+async def test_several_transactions_commit_together_or_not_at_all(opened, test_database, bell):
+    async def stored():
+        tables = ("queue_messages", "domain_events")
+        return [await test_database.fetchval(f"SELECT count(*) FROM {each}") for each in tables]
+
+    with pytest.raises(ZeroDivisionError):
+        await write_twice(opened, bell, then_fail=True)
+    assert (await stored(), bell.rung) == ([0, 0], [])
+
+    await write_twice(opened, bell, then_fail=False)
+    assert (await stored(), bell.rung) == ([1, 1], [Queue.CRM_TASKS])
 
 
 async def test_a_cancelled_command_leaves_nothing_to_the_next(

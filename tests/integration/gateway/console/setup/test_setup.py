@@ -177,6 +177,7 @@ async def test_profile_and_hours_are_saved_together_and_told_hours_are_kept(rina
 
     form = PROFILE | hours | {"schedule": "same", "about": "Hijab"}
     assert list(field_errors(await rina.post(url, data=form | {"opens_all": ""}))) == ["opens_all"]
+    assert list(field_errors(await rina.post(url, data=form | {"away": "x" * 5000}))) == ["away"]
     assert (await rina.rest())["profile"]["about"] == "Kue"
     await rina.post(url, data=form)
 

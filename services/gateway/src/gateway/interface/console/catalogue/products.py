@@ -60,6 +60,7 @@ from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.money import Money
+from shared.persistence.unit_of_work import all_or_nothing
 
 router = console_router("/console/products", Scope.PRODUCTS_READ)
 
@@ -240,8 +241,10 @@ async def add_photos(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     product = await view.products.get(view.tenant_id, product_id)
-    for path in await store_photos(view, photos, existing=len(product.images)):
-        await view.products.add_image(view.tenant_id, product_id, path)
+    paths = await store_photos(view, photos, existing=len(product.images))
+    async with all_or_nothing():
+        for path in paths:
+            await view.products.add_image(view.tenant_id, product_id, path)
     return done(_("Photo added"))
 
 

@@ -24,6 +24,7 @@ from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
 from shared.kernel.money import Money
+from shared.persistence.unit_of_work import all_or_nothing
 
 router = console_router("/console/settings", Scope.TENANT_WRITE)
 
@@ -72,10 +73,10 @@ async def shipping_page(view: CurrentView) -> Response:
 async def save_shipping_page(
     view: CurrentView, form: Annotated[ShippingPageForm, Form()]
 ) -> Response:
-    await _shipping_rule(view, form)  # refuses before anything is saved
-    await save_area(view, form)
-    await save_times(view, form)
-    return await save_shipping(view, form)
+    async with all_or_nothing():
+        await save_area(view, form)
+        await save_times(view, form)
+        return await save_shipping(view, form)
 
 
 @router.post("/shipping")

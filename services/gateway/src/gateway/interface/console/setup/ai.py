@@ -35,6 +35,7 @@ from llm_worker.domain.entities.llm_budget import InvalidLLMBudget, LLMBudget
 from llm_worker.domain.entities.llm_config import InvalidLLMConfig
 from llm_worker.infrastructure.price_list import load_price_list, prices_of
 from shared.kernel import limits
+from shared.persistence.unit_of_work import all_or_nothing
 
 router = console_router("/console/ai", Scope.TENANT_WRITE)
 
@@ -145,12 +146,12 @@ async def save_settings(
     budget = _read_budget(form, before, CostRates("USD") if form.in_dollars else view.shop.rates)
     if budget != before:
         view.require(Scope.MODELS_WRITE)
-    saved = await save_behaviour(view, form)
-    if form.checker != _checker_of(await tenants.get(view.tenant_id)):
-        await save_checking_model(view, form)
-    if budget != before:
-        await _set_limits(view, budget.cost_nanos_per_day, budget.tokens_per_day)
-    return saved
+    async with all_or_nothing():
+        if form.checker != _checker_of(await tenants.get(view.tenant_id)):
+            await save_checking_model(view, form)
+        if budget != before:
+            await _set_limits(view, budget.cost_nanos_per_day, budget.tokens_per_day)
+        return await save_behaviour(view, form)
 
 
 @router.post("/behaviour")

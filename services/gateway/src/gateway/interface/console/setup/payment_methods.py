@@ -31,6 +31,7 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.money import Money
+from shared.persistence.unit_of_work import all_or_nothing
 
 router = console_router(
     "/console/settings/payment-methods", Scope.PAYMENT_ACCOUNTS_WRITE, fresh=True
@@ -115,9 +116,10 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
     )
     if accounts != (await view.payment_settings.get(view.tenant_id)).bank_accounts:
         view.caller.require_confirmation()
-    await view.payment_settings.save(view.tenant_id, settings)
-    if deposits is not None:
-        await view.deposits.save_settings(view.tenant_id, deposits)
+    async with all_or_nothing():
+        await view.payment_settings.save(view.tenant_id, settings)
+        if deposits is not None:
+            await view.deposits.save_settings(view.tenant_id, deposits)
     return step_done(view, _("Payment methods saved"))
 
 

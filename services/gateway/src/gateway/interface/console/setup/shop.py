@@ -11,7 +11,7 @@ from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, errors_on
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.setup.hours import hours_context, read_week, save_hours
+from gateway.interface.console.setup.hours import hours_context, save_hours
 from gateway.interface.console.setup.steps import (
     LANGUAGES,
     errors_by_field,
@@ -22,6 +22,7 @@ from gateway.interface.console.setup.steps import (
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
+from shared.persistence.unit_of_work import all_or_nothing
 
 router = console_router("/console/settings", Scope.TENANT_WRITE)
 
@@ -51,10 +52,6 @@ async def shop_page(view: CurrentView) -> Response:
 @router.post("/shop")
 async def save_shop(view: CurrentView, form: Annotated[ShopForm, Form()]) -> Response:
     """Save the profile and, if the form has a schedule, the hours."""
-    fields = await view.request.form()
-    if has_hours := bool(fields.get("schedule")):
-        view.require(Scope.DESK_WRITE)
-        read_week(fields)  # refuses before anything is saved
     max_length = limits.PROFILE_LINE - len("https://")
     links = read_lines("links", form.links, most=limits.SHOP_LINKS, longest=max_length)
     if wrong := next((link for link in links if not _WEB_ADDRESS.match(link)), None):
@@ -68,14 +65,16 @@ async def save_shop(view: CurrentView, form: Annotated[ShopForm, Form()]) -> Res
         ),
         "links": tuple(link if "://" in link else f"https://{link}" for link in links),
     }
-    with errors_by_field(), errors_on("links", BadLink), errors_on("timezone", UnknownTimezone):
-        await view.tenants.update(
-            view.tenant_id,
-            name=form.name,
-            language=form.language,
-            timezone=form.timezone,
-            profile_changes=profile,
-        )
-    if has_hours:
-        await save_hours(view)
+    async with all_or_nothing():
+        with errors_by_field(), errors_on("links", BadLink), errors_on("timezone", UnknownTimezone):
+            await view.tenants.update(
+                view.tenant_id,
+                name=form.name,
+                language=form.language,
+                timezone=form.timezone,
+                profile_changes=profile,
+            )
+        if (await view.request.form()).get("schedule"):
+            view.require(Scope.DESK_WRITE)
+            await save_hours(view)
     return step_done(view, _("Shop profile saved"))
