@@ -9,9 +9,11 @@ import pyotp
 import pytest
 import pytest_asyncio
 
+from ai_platform.audit.audit import RULES, audit_database
 from ai_platform.backup.installation import temporary_server
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.prepare import prepare_database
+from shared.persistence.connect import connect
 from shared.persistence.roles import OWNER
 from tests.support.fakes import meta_webhooks
 from tests.support.fakes.receiver import verified
@@ -35,6 +37,8 @@ from tests.upgrade.release import (
     server_folder,
 )
 
+DERIVED_RULE = [each for each in RULES if each.name == "order-derived-wrong"]
+
 
 def migrated_columns(release, table, row):
     """The only values that a migration is meant to change."""
@@ -57,6 +61,13 @@ async def test_the_migrations_keep_every_row_and_column(release, old_data_dir):
         before = await read_rows(url)
         await prepare_database(postgres)
         after = await read_rows(url)
+        connection = await connect(url)
+        try:
+            wrongly_derived = await audit_database(connection, rules=DERIVED_RULE)
+        finally:
+            await connection.close()
+    assert wrongly_derived == []
+    assert {row["derived_version"] - row["version"] for row in after["orders"]} == {0}
     assert before["alembic_version"] == [{"version_num": release.schema}]
     assert sum(map(len, before.values())) > 200
     assert ("WULAN" in str(before), "WULAN" in str(after)) == (release is RELEASE_0_2, False)

@@ -47,6 +47,7 @@ RULES: tuple[Rule, ...] = (
     *helpdesk.RULES,
     *tenancy.RULES,
 )
+_ROWS_AT_ONCE = 500
 _TENANTS = """
     SELECT id FROM tenants
     UNION SELECT tenant_id FROM queue_messages
@@ -96,9 +97,12 @@ async def _violations(
     connection: asyncpg.Connection, rule: Rule, values: Mapping[str, object]
 ) -> list[Violation]:
     query, arguments = rule.bind(values)
+    if rule.judge is None:
+        found = [(row, row["detail"]) for row in await connection.fetch(query, *arguments)]
+    else:
+        rows = connection.cursor(query, *arguments, prefetch=_ROWS_AT_ONCE)
+        found = [(row, detail) async for row in rows if (detail := rule.judge(dict(row)))]
     return [
-        Violation(
-            rule=rule.name, tenant_id=row["tenant_id"], ids=tuple(row["ids"]), detail=row["detail"]
-        )
-        for row in await connection.fetch(query, *arguments)
+        Violation(rule=rule.name, tenant_id=row["tenant_id"], ids=tuple(row["ids"]), detail=detail)
+        for row, detail in found
     ]

@@ -1,6 +1,16 @@
 """Audit rules for order totals, stock levels and reservations."""
 
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from sqlalchemy import JSON
+
 from ai_platform.audit.rules import Rule
+from commerce_agent.infrastructure.persistence.orders.derived import derived_values
+from commerce_agent.infrastructure.persistence.orders.repository import to_order
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from shared.kernel.errors import Invalid
 
 MOVES_STOCK = """NOT EXISTS (
     SELECT FROM stock_movements m WHERE m.tenant_id = l.tenant_id AND m.order_id = l.order_id
@@ -13,6 +23,19 @@ REFUNDED_UNITS = """LATERAL (
          jsonb_to_recordset(done.shares) AS s (item text, quantity integer, restocked integer)
     WHERE s.item = (l.position + 1)::text) AS refunded"""
 """The units of the line ``l`` of the order ``o`` that were refunded, and those put back."""
+_JSON_COLUMNS = ("lines", *(each.name for each in orders.c if isinstance(each.type, JSON)))
+
+
+def _differences(row: Mapping[str, Any]) -> str:
+    """Name the derived columns that differ from what the order's entity computes."""
+    decoded = {name: json.loads(row[name]) for name in _JSON_COLUMNS if isinstance(row[name], str)}
+    try:
+        values = derived_values(to_order({**row, **decoded}, decoded["lines"]))
+    except (Invalid, ValueError, TypeError, KeyError):
+        return "cannot be read"
+    wrong = (name for name, value in values.items() if row[name] != value)
+    return "; ".join(f"{name} is {row[name]} instead of {values[name]}" for name in wrong)
+
 
 RULES = (
     Rule(
@@ -35,6 +58,18 @@ RULES = (
                    || lines || ', charges to ' || fees AS detail
             FROM counted WHERE (subtotal, charged, total) <> (lines, fees, lines + fees)
             """,
+    ),
+    Rule(
+        name="order-derived-wrong",
+        promise="What is stored of an order's dues, credit and reservation follows from the order.",
+        # A row that an earlier release wrote has another version until the sweep reaches it.
+        query="""
+            SELECT o.*, ARRAY['order:' || o.id] AS ids,
+                   (SELECT coalesce(jsonb_agg(l ORDER BY l.position), '[]')::text FROM order_lines l
+                    WHERE l.tenant_id = o.tenant_id AND l.order_id = o.id) AS lines
+            FROM orders o WHERE o.tenant_id = ANY(:tenants) AND o.derived_version = o.version
+            """,
+        judge=_differences,
     ),
     Rule(
         name="order-graph-unguarded",

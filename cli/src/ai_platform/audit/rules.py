@@ -1,9 +1,10 @@
 """The audit's rule and violation types."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import Any
 from uuid import UUID
 
 
@@ -52,6 +53,8 @@ class Rule:
     name: str
     promise: str
     query: str
+    judge: Callable[[Mapping[str, Any]], str] | None = None
+    """For a rule that needs the domain's code: it gives each row's ``detail``, or an empty one."""
 
     def bind(self, values: Mapping[str, object]) -> tuple[str, list[object]]:
         """Return the query with numbered parameters, and their values."""

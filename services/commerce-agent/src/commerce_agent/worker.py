@@ -72,6 +72,7 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
         every = settings.queue.queue_sweep_seconds
         group.create_task(_repeat(sweeper.restore_lost_work, every, stop))
         group.create_task(_repeat(sweeper.look_after_jobs, every, stop))
+        group.create_task(_repeat(sweeper.refresh_orders, every, stop, routine=True))
         group.create_task(_repeat(sweeper.enqueue_due_follow_ups, every, stop, routine=True))
         group.create_task(_repeat(sweeper.tell_of_news, EVENT_SWEEP_INTERVAL, stop, routine=True))
         group.create_task(

@@ -22,6 +22,14 @@ async def a_charge_was_changed(story: Story) -> set[str]:
     return {f"order:{story.order}"}
 
 
+@plant("order-derived-wrong")
+async def it_is_stored_as_on_credit_although_it_is_paid(story: Story) -> set[str]:
+    await story.db.execute(
+        "UPDATE orders SET is_on_credit = true, derived_version = version, derived_paid = paid"
+    )
+    return {f"order:{story.order}"}
+
+
 @plant("order-replaced-open")
 async def it_was_replaced_and_still_awaits_payment(story: Story) -> set[str]:
     order = await story.held_order()

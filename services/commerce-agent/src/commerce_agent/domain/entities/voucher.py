@@ -124,6 +124,14 @@ class VoucherTerms:
         if any(each is not None and not 1 <= each <= MAX_USES for each in uses):
             raise BadVoucherLimit
 
+    def limit_error(self, uses: Uses) -> type[VoucherRefused] | None:
+        """Return the error for one more use, if a limit is reached."""
+        if _is_reached(self.max_uses, uses.total):
+            return VoucherUsedUp
+        if _is_reached(self.max_uses_per_customer, uses.by_customer):
+            return VoucherAlreadyUsed
+        return None
+
 
 @dataclass(eq=False, kw_only=True)
 class Voucher(Aggregate):
@@ -167,10 +175,8 @@ class Voucher(Aggregate):
 
     def require_use_left(self, uses: Uses) -> None:
         """Check the limits alone. Raises `VoucherUsedUp`, `VoucherAlreadyUsed`."""
-        if _is_reached(self.terms.max_uses, uses.total):
-            raise VoucherUsedUp
-        if _is_reached(self.terms.max_uses_per_customer, uses.by_customer):
-            raise VoucherAlreadyUsed
+        if error := self.terms.limit_error(uses):
+            raise error
 
     def require_earned_by(self, lines: Sequence[OrderLine]) -> None:
         """Check the basket. Raises `VoucherNotForProducts`, `BelowMinimumSpend`."""

@@ -39,8 +39,9 @@ class OrderRepository(Protocol):
     async def transfer_totals(
         self, amounts: range, *, for_order: Order, since: datetime | None = None
     ) -> set[int]:
-        """Return those of the amounts that other unpaid transfer and QRIS orders have as a total.
+        """Return those of the amounts that other unpaid transfer and QRIS orders may be paid with.
 
+        These are an order's next payment, all that is outstanding, and the rest after its deposit.
         The order that ``for_order`` replaces does not count. With ``since``, totals that may still
         be transferred do: those of recently expired orders, and of other customers' recent baskets
         and cancelled orders. Callers are serialized until they commit, so two cannot take the same

@@ -8,6 +8,9 @@ from shared.kernel.errors import Invalid
 
 MAX_DEPOSIT: Final = 10**12
 MAX_DUE_DAYS: Final = 365
+DEFAULT_DUE_DAYS: Final = 7
+ROUNDING_STEP: Final = 1000
+"""In rupiah."""
 
 
 class BadDeposit(Invalid):
@@ -43,15 +46,24 @@ class DepositSettings:
     """For the products without a rule of their own. ``None`` if they are paid in full."""
     min_total: int = 0
     """The lowest total to which ``rule`` applies."""
-    due_days: int = 7
-    """Days from the first part payment until the rest is due, if the order has no agreed time."""
+    made_to_order_only: bool = False
+    """True if ``rule`` covers only the products that have a lead time."""
+    round_to: int = 0
+    """A computed deposit becomes the nearest multiple of this: zero or `ROUNDING_STEP`."""
+    due_days: int | None = None
+    """Days from the first part payment until the rest is due, if the order has no agreed time.
+
+    With ``None`` it is due by the ready day, or after `DEFAULT_DUE_DAYS` if there is none.
+    """
 
     def __post_init__(self) -> None:
         if not 0 <= self.min_total <= MAX_DEPOSIT:
             raise BadDeposit("The lowest total is out of range.", field="min_total")
-        if not 1 <= self.due_days <= MAX_DUE_DAYS:
+        if self.round_to not in (0, ROUNDING_STEP):
+            raise BadDeposit("Deposits are rounded to Rp1.000 or not at all.", field="round_to")
+        if self.due_days is not None and not 1 <= self.due_days <= MAX_DUE_DAYS:
             raise BadDeposit("The rest is due after 1 to 365 days.", field="due_days")
 
     @property
-    def term(self) -> timedelta:
-        return timedelta(days=self.due_days)
+    def term(self) -> timedelta | None:
+        return None if self.due_days is None else timedelta(days=self.due_days)

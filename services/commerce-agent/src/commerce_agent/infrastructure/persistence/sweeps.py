@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 from uuid import UUID
 
-from sqlalchemy import Row, TextClause, text
+from sqlalchemy import Executable, Row, TextClause, text
 
 from commerce_agent.application.ports.imports.import_store import LIFETIME as IMPORT_LIFETIME
 from commerce_agent.application.tasks import (
@@ -29,6 +29,7 @@ from commerce_agent.infrastructure.persistence.alerts.dispatch import BACKUP_ALE
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
+from commerce_agent.infrastructure.persistence.orders.stale import STALE_ORDERS, derive_again
 from commerce_agent.infrastructure.persistence.reports.totals import (
     CHANGES_PER_BATCH,
     SqlReportTotals,
@@ -296,6 +297,15 @@ class SqlSweeper:
                 await tx.commit()
         return len(found)
 
+    async def refresh_orders(self) -> int:
+        """Store the derived columns of the orders in which they are stale. Return how many."""
+        found = await self._find(STALE_ORDERS.limit(_BATCH_SIZE))
+        for row in found:
+            async with Transaction(self._database, TenantId(row.tenant_id)) as tx:
+                await derive_again(tx.connection, row.tenant_id, row.id)
+                await tx.commit()
+        return len(found)
+
     async def look_after_channels(self) -> int:
         """Enqueue a history backfill for every WAHA channel, to find missed messages."""
         found = [
@@ -360,7 +370,7 @@ class SqlSweeper:
             await SqlImportStore(self._database).delete_expired(row.tenant_id)
         return len(found)
 
-    async def _find(self, query: TextClause) -> Sequence[Row[Any]]:
+    async def _find(self, query: Executable) -> Sequence[Row[Any]]:
         async with system_transaction(self._database, SystemRole.SWEEPER) as connection:
             return (await connection.execute(query, {"most": _BATCH_SIZE})).all()
 

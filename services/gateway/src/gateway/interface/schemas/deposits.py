@@ -1,11 +1,13 @@
 """Schemas of deposit rules, the rest of an order, and who owes what."""
 
+from dataclasses import replace
 from datetime import datetime
 
 from pydantic import AliasChoices, AwareDatetime, ConfigDict, Field
 
 from commerce_agent.application.queries.receivables import Receivables
 from commerce_agent.domain.value_objects.deposits import (
+    DEFAULT_DUE_DAYS,
     MAX_DEPOSIT,
     MAX_DUE_DAYS,
     DepositRule,
@@ -37,8 +39,6 @@ class DepositRuleBody(RequestBody):
 class DepositSettingsBody(RequestBody):
     """A shop's terms for deposits."""
 
-    model_config = ConfigDict(from_attributes=True)
-
     rule: DepositRuleBody | None = Field(
         default=None, description="For products without their own. Null if they are paid in full."
     )
@@ -49,17 +49,53 @@ class DepositSettingsBody(RequestBody):
         le=MAX_DEPOSIT,
         description="The lowest total, in minor units, to which `rule` applies.",
     )
+    made_to_order_only: bool = Field(
+        default=False,
+        description="`rule` covers only products with `lead_days`. Unchanged if left out.",
+    )
+    round_to: int = Field(
+        default=0,
+        strict=True,
+        description="1000 rounds a computed deposit to the nearest Rp1.000, and 0 does not."
+        " Unchanged if left out.",
+    )
     due_days: int = Field(
-        default=7,
+        default=DEFAULT_DUE_DAYS,
         strict=True,
         ge=1,
         le=MAX_DUE_DAYS,
-        description="Days until the rest is due, for an order without an agreed time.",
+        description="Days until the rest is due, for an order without an agreed time. If left"
+        " out, the rest is due by the ready day, or after 7 days if the order has none.",
+    )
+    due_by_ready_day: bool = Field(
+        default=False,
+        description="True while the shop has not set `due_days`, which then reads 7. Sent back"
+        " with that 7, it leaves them unset.",
     )
 
-    def settings(self) -> DepositSettings:
-        rule = self.rule.rule() if self.rule else None
-        return DepositSettings(rule=rule, min_total=self.min_total, due_days=self.due_days)
+    @classmethod
+    def of(cls, settings: DepositSettings) -> "DepositSettingsBody":
+        return cls(
+            rule=DepositRuleBody.model_validate(settings.rule) if settings.rule else None,
+            min_total=settings.min_total,
+            made_to_order_only=settings.made_to_order_only,
+            round_to=settings.round_to,
+            due_days=settings.due_days or DEFAULT_DUE_DAYS,
+            due_by_ready_day=settings.due_days is None,
+        )
+
+    def settings(self, current: DepositSettings) -> DepositSettings:
+        """Return the new terms. A client of 0.3.0 does not reset the fields that it lacks."""
+        given = self.model_dump(include={"made_to_order_only", "round_to"}, exclude_unset=True)
+        is_sent_back = self.due_by_ready_day and self.due_days == DEFAULT_DUE_DAYS
+        has_days = "due_days" in self.model_fields_set and not is_sent_back
+        return replace(
+            current,
+            rule=self.rule.rule() if self.rule else None,
+            min_total=self.min_total,
+            due_days=self.due_days if has_days else None,
+            **given,
+        )
 
 
 class RestRequest(RequestBody):

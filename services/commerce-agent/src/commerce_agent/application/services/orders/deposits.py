@@ -12,7 +12,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.payments.deposits import start_of_day
-from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS, DepositSettings
+from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS, BadDeposit, DepositSettings
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.errors import Conflict, Invalid
 from shared.kernel.ids import TenantId
@@ -37,9 +37,11 @@ class DepositService:
             return (await uow.tenants.get(tenant_id)).payment_settings.deposits
 
     async def save_settings(self, tenant_id: TenantId, terms: DepositSettings) -> DepositSettings:
-        """Replace the terms. Placed orders keep their deposits."""
+        """Replace the terms. Placed orders keep their deposits. Raises `BadDeposit`."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
+            if terms.round_to and tenant.currency != "IDR":
+                raise BadDeposit("Only rupiah totals are rounded.", field="round_to")
             settings = replace(tenant.payment_settings, deposits=terms)
             tenant.set_payment_settings(settings, at=await uow.now())
             await uow.commit()

@@ -71,9 +71,11 @@ _MAY_STILL_BE_PAID: Final = timedelta(days=3)
 async def deposit_of(uow: UnitOfWork, order: Order, total: Money) -> int:
     """Return what must be paid in advance, of a ``total`` without the method's charges."""
     settings = (await uow.tenants.get(order.tenant_id)).payment_settings.deposits
-    products = sorted({each.product_id for each in order.lines})  # one lock order
-    rules = {each: (await uow.products.get(each)).deposit for each in products}
-    return deposit_for(order, total.amount, settings, rules)
+    ids = sorted({each.product_id for each in order.lines})  # one lock order
+    products = [await uow.products.get(each) for each in ids]
+    rules = {each.id: each.deposit for each in products}
+    made_to_order = {each.id for each in products if each.lead_days}
+    return deposit_for(order, total.amount, settings, rules, made_to_order)
 
 
 async def with_payment_terms(
@@ -105,13 +107,30 @@ async def with_payment_terms(
             terms, payment_fee=fee, payment_label=method.name, round_to=step, deposit=deposit
         )
     if settings.adds_unique_amount(method):
-        first = Money(terms.deposit or total.amount, total.currency)
-        amounts = range(first.amount + 1, first.amount + max_unique_amount(first.currency) + 1)
-        taken = await uow.orders.transfer_totals(
-            amounts, for_order=order, since=at - _MAY_STILL_BE_PAID
-        )
-        return replace(terms, unique_amount=unique_amount(first, taken, seed=order.customer_id.int))
+        code = await _free_code(uow, order, {terms.deposit or total.amount, total.amount}, at=at)
+        return replace(terms, unique_amount=code)
     return terms
+
+
+async def _free_code(uow: UnitOfWork, order: Order, amounts: set[int], *, at: datetime) -> int:
+    """Choose a code that makes each amount unique: the total can be asked for after the deposit."""
+    count, taken = max_unique_amount(order.currency), set[int]()
+    first = min(amounts)
+    for amount in amounts:
+        found = await uow.orders.transfer_totals(
+            range(amount + 1, amount + count + 1), for_order=order, since=at - _MAY_STILL_BE_PAID
+        )
+        taken |= {each - amount + first for each in found}
+    return unique_amount(Money(first, order.currency), taken, seed=order.customer_id.int)
+
+
+async def is_amount_taken(uow: UnitOfWork, order: Order) -> bool:
+    """Check whether another order may be paid with one of this order's unique amounts."""
+    if order.has_unique_amount and not order.paid:
+        for amount in {order.due_now.amount, order.outstanding.amount}:
+            if await uow.orders.transfer_totals(range(amount, amount + 1), for_order=order):
+                return True
+    return False
 
 
 async def payment_offer(
@@ -162,8 +181,7 @@ async def require_current_payment_terms(uow: UnitOfWork, order: Order) -> None:
     tenant = await uow.tenants.get(order.tenant_id)
     if order.payment_method not in tenant.payment_settings.methods:
         raise RecapOutdated
-    total = range(order.due_now.amount, order.due_now.amount + 1)
-    if order.has_unique_amount and await uow.orders.transfer_totals(total, for_order=order):
+    if await is_amount_taken(uow, order):
         raise RecapOutdated
 
 

@@ -24,15 +24,16 @@ from commerce_agent.domain.events.order_events import (
     OrderReversed,
     OrderWrittenOff,
 )
-from commerce_agent.domain.value_objects.deposits import DepositSettings
+from commerce_agent.domain.value_objects.deposits import DEFAULT_DUE_DAYS
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail
 from shared.kernel.money import Money
 
-REST_TERM = DepositSettings().term
+REST_TERM = timedelta(days=DEFAULT_DUE_DAYS)
 """Time to pay the rest of an order that has no due date and no agreed time."""
 
 
@@ -53,6 +54,13 @@ class Settlement(OrderState):
     def awaits_cash(self) -> bool:
         """True for a cash or COD order that is placed and not paid yet."""
         return self.is_paid_at_hand_over and self.status is OrderStatus.CONFIRMED
+
+    @property
+    def awaits_remittance(self) -> bool:
+        """True for a delivered COD order: the customer has paid, and the courier has the money."""
+        is_collected = self.payment_method is PaymentMethod.COD and not self.collect_later
+        is_delivered = self.fulfilment_status is FulfilmentStatus.DELIVERED
+        return self.awaits_cash and is_collected and is_delivered
 
     @property
     def is_part_paid(self) -> bool:
@@ -192,7 +200,12 @@ class Settlement(OrderState):
         self._record(OrderExpired(**self._event_fields(at), number=self.number or ""))
 
     def receive(
-        self, amount: int, *, at: datetime, term: timedelta = REST_TERM, is_carried: bool = False
+        self,
+        amount: int,
+        *,
+        at: datetime,
+        term: timedelta | None = REST_TERM,
+        is_carried: bool = False,
     ) -> None:
         """Count money that was applied to the order. `pay` follows if nothing is outstanding.
 
@@ -247,7 +260,7 @@ class Settlement(OrderState):
         *,
         at: datetime,
         due_at: datetime | None = None,
-        term: timedelta = REST_TERM,
+        term: timedelta | None = REST_TERM,
         actor: str = "",
     ) -> None:
         """Let the goods leave before they are paid. Raises `IllegalOrderTransition`."""
@@ -258,7 +271,7 @@ class Settlement(OrderState):
         if self.collect_later and due_at in (None, self.due_at):
             return
         self.collect_later, self.rest_asked_at = True, None
-        self.due_at = due_at or self.due_at or not_before(self.ready, at + term)
+        self.due_at = due_at or self.due_at or not_before(self.ready, at + (term or REST_TERM))
         self._start_credit(at)
         self._record(
             OrderCreditGranted(
@@ -380,9 +393,15 @@ class Settlement(OrderState):
                 due=self.outstanding.amount,
             )
 
-    def _start_credit(self, at: datetime, term: timedelta = REST_TERM) -> None:
-        """Replace the expiry with a due date: the agreed time, or else after ``term``."""
+    def _start_credit(self, at: datetime, term: timedelta | None = REST_TERM) -> None:
+        """Replace the expiry with a due date: the agreed time, or else after ``term``.
+
+        Without a term, it is the ready day, unless there is none or it is over.
+        """
         agreed = self.delivery.scheduled_for if self.delivery else None
+        if term is None:
+            is_ahead = self.ready is not None and at < self.ready.starts_at + timedelta(days=1)
+            term = timedelta(0) if is_ahead else REST_TERM
         due_at = agreed if agreed and agreed > at else at + term
         self.due_at = self.due_at or not_before(self.ready, due_at)
         if self.called_off is None:  # a pending cancellation is finished at that time

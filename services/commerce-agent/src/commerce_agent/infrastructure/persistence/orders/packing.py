@@ -18,8 +18,7 @@ from commerce_agent.domain.value_objects.order_status import (
 )
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
-from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH, overview_page
-from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT
+from commerce_agent.infrastructure.persistence.orders.queries import RUNS_UNPAID, overview_page
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.shipments import shipments
 from shared.kernel.ids import TenantId
@@ -29,7 +28,7 @@ from shared.persistence.unit_of_work import Transaction
 _IN_SHOP = (
     orders.c.confirmed_at.is_not(None),
     orders.c.status.in_([OrderStatus.CONFIRMED, *TO_FULFIL_STATUSES]),
-    (orders.c.status != OrderStatus.CONFIRMED) | AWAITS_CASH | ON_CREDIT,
+    (orders.c.status != OrderStatus.CONFIRMED) | RUNS_UNPAID,
     orders.c.fulfilment_status.in_([each for each in FulfilmentStatus if not each.is_dispatched]),
 )
 _IS_PICK_UP = orders.c.delivery["method"].astext == DeliveryMethod.PICK_UP.value

@@ -24,9 +24,6 @@ from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, O
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.orders.repository import (
-    IS_PREPAID,
-    ON_CREDIT,
-    PAID_AT_HAND_OVER,
     read_orders,
     select_replacement,
     with_lines,
@@ -42,7 +39,7 @@ from shared.persistence.unit_of_work import Transaction
 ORDER_NUMBER = re.compile(r"[A-Z0-9]*[A-Z][A-Z0-9]*-\d{4}-\d{4,}")
 ORDER_NUMBER_PART = re.compile(r"(?!.*\d{7})[A-Z0-9-]*[\d-][A-Z0-9-]*")
 """Looking for a part reads all of the shop's orders, so names and phone numbers skip it."""
-AWAITS_CASH = (orders.c.status == OrderStatus.CONFIRMED.value) & PAID_AT_HAND_OVER
+RUNS_UNPAID = orders.c.awaits_cash | orders.c.is_on_credit
 _MIN_TRACKING_DIGITS = 6
 _MAX_LISTED_CUSTOMERS = 200
 _FIRST_DAY, _LAST_DAY = date(2000, 1, 1), date(9000, 1, 1)
@@ -63,19 +60,17 @@ async def order_conditions(
     if which.statuses:
         matches = [orders.c.status == each.value for each in which.statuses]
         if which.cash_in_statuses:
-            matches.append(
-                (AWAITS_CASH | ON_CREDIT) & orders.c.fulfilment_status.in_(which.statuses)
-            )
+            matches.append(RUNS_UNPAID & orders.c.fulfilment_status.in_(which.statuses))
             if OrderStatus.PAID in which.statuses:
                 is_new = orders.c.fulfilment_status == FulfilmentStatus.UNFULFILLED.value
-                matches.append(ON_CREDIT & IS_PREPAID & is_new)
+                matches.append(orders.c.is_on_credit & ~orders.c.awaits_cash & is_new)
         conditions.append(or_(*matches))
     if which.fulfilment_status is not None:
         conditions.append(orders.c.fulfilment_status == which.fulfilment_status.value)
     if which.payment_method is not None:
         conditions.append(orders.c.payment_method == which.payment_method.value)
     if which.awaits_cash:
-        conditions.append(AWAITS_CASH)
+        conditions.append(orders.c.awaits_cash)
     if which.customer_id is not None:
         conditions.append(orders.c.customer_id == which.customer_id)
     if not which.include_tests:

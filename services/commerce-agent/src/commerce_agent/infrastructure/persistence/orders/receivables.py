@@ -1,6 +1,6 @@
 """SQL query for the orders that are part-paid or collected later."""
 
-from sqlalchemy import BigInteger, func, literal_column, select
+from sqlalchemy import func, select
 
 from commerce_agent.application.queries.receivables import Receivable, Receivables
 from commerce_agent.domain.services.payments.deposits import start_of_day
@@ -8,7 +8,6 @@ from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
-from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tables import customers
 from shared.kernel.ids import TenantId
@@ -17,16 +16,7 @@ from shared.persistence.mapping import from_row
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 
-_DUE = literal_column(
-    """(orders.total - orders.paid
-    - (SELECT coalesce(sum((w ->> 'amount')::bigint), 0)
-       FROM jsonb_array_elements(orders.write_offs) w)
-    - (SELECT coalesce(sum((s ->> 'net')::bigint + (s ->> 'service')::bigint
-                           + (s ->> 'tax')::bigint), 0)
-       FROM jsonb_path_query(orders.refunds, '$.done[*].shares[*]') s))::bigint""",
-    BigInteger,
-)
-"""`Order.outstanding`."""
+_DUE = orders.c.outstanding
 
 
 class SqlReceivableQueries(SqlQueries):
@@ -41,7 +31,7 @@ class SqlReceivableQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Receivables:
-        where = [orders.c.tenant_id == tenant_id, ON_CREDIT, ~orders.c.is_test]
+        where = [orders.c.tenant_id == tenant_id, orders.c.is_on_credit, ~orders.c.is_test]
         if customer_id is not None:
             where.append(orders.c.customer_id == customer_id)
         shop = select(tenants.c.currency, tenants.c.timezone, func.platform_now()).where(

@@ -10,7 +10,6 @@ from sqlalchemy import (
     Select,
     and_,
     bindparam,
-    case,
     delete,
     exists,
     func,
@@ -49,6 +48,7 @@ from commerce_agent.infrastructure.persistence.orders.correction_rows import (
     to_requested,
 )
 from commerce_agent.infrastructure.persistence.orders.costs import close_bill, record_costs
+from commerce_agent.infrastructure.persistence.orders.derived import derived_values
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
     charge_rows,
@@ -74,29 +74,9 @@ _LOCK_TOTALS = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('order totals ' || :tenant, 0))"
 ).bindparams(bindparam("tenant", type_=Text))
 _NEEDS_PROOF = orders.c.payment_method.in_([m.value for m in PaymentMethod if m.needs_proof])
-PAID_AT_HAND_OVER = orders.c.payment_method.in_(
-    [each.value for each in PaymentMethod if each.is_paid_at_hand_over]
-)
-IS_PREPAID = PAID_AT_HAND_OVER.is_not(True)
-"""Also true for an order that names no method."""
-ON_CREDIT = and_(
-    orders.c.status == OrderStatus.CONFIRMED,
-    or_(
-        orders.c.paid > 0,
-        orders.c.collect_later,
-        IS_PREPAID & (orders.c.fulfilment_status == FulfilmentStatus.SHIPPED.value),
-    ),
-)
-_ASKED = case(
-    (orders.c.deposit > orders.c.paid, orders.c.deposit - orders.c.paid),
-    (orders.c.status == OrderStatus.CONFIRMED, orders.c.total - orders.c.paid),
-    else_=orders.c.total,
-)
-"""The amount of the transfer that an order waits for."""
-_HOLDS_FOR_LATE_PROOF = and_(
-    orders.c.status == OrderStatus.EXPIRED,
-    orders.c.proof_at.is_not(None),
-    orders.c.expires_at.is_(None),
+_WRITTEN_ELSEWHERE = (
+    *("customer_id", "currency", "paid", "earlier_bills"),
+    *("derived_version", "created_at", "updated_at"),
 )
 
 
@@ -125,13 +105,12 @@ class SqlOrderRepository(TenantStore):
         )
 
     async def count_holds(self, customer_id: CustomerId) -> int:
-        holding = [status for status in OrderStatus if status.holds_stock]
         query = select(func.count()).where(
             orders.c.tenant_id == self._tenant_id,
             orders.c.customer_id == customer_id,
-            or_(orders.c.status.in_(holding), _HOLDS_FOR_LATE_PROOF),
+            orders.c.holds_stock | orders.c.awaits_cash,
             orders.c.fulfilment_status != FulfilmentStatus.DELIVERED,
-            ~ON_CREDIT,
+            ~orders.c.is_on_credit,
         )
         return int((await self._connection.execute(query)).scalar_one())
 
@@ -163,14 +142,17 @@ class SqlOrderRepository(TenantStore):
         is_taken = or_(orders.c.status == OrderStatus.CONFIRMED, orders.c.proof_at.is_not(None))
         if since is not None:
             is_taken = or_(is_taken, _may_still_be_paid(for_order.customer_id, since))
-        query = select(_ASKED).where(
+        rest = orders.c.outstanding - orders.c.due_now
+        awaited = (orders.c.due_now, orders.c.outstanding, rest)
+        query = select(*awaited).where(
             orders.c.tenant_id == self._tenant_id,
             orders.c.id.not_in([each for each in (for_order.id, for_order.replaces) if each]),
-            _ASKED.between(amounts[0], amounts[-1]),
+            or_(*(each.between(amounts[0], amounts[-1]) for each in awaited)),
             _NEEDS_PROOF,
             is_taken,
         )
-        return set(await self._connection.scalars(query))
+        rows = await self._connection.execute(query)
+        return {amount for row in rows for amount in row if amount in amounts}
 
     async def awaiting_proof(self, customer_id: CustomerId, *, since: datetime) -> list[Order]:
         has_just_expired = and_(orders.c.status == OrderStatus.EXPIRED, orders.c.expires_at > since)
@@ -178,7 +160,7 @@ class SqlOrderRepository(TenantStore):
             orders.c.tenant_id == self._tenant_id,
             orders.c.customer_id == customer_id,
             _NEEDS_PROOF,
-            or_(orders.c.status == OrderStatus.CONFIRMED, has_just_expired, _HOLDS_FOR_LATE_PROOF),
+            or_(orders.c.status == OrderStatus.CONFIRMED, has_just_expired, orders.c.holds_stock),
         )
         query = query.order_by(orders.c.id).with_for_update()
         found = await read_orders(self._connection, self._tenant_id, query)
@@ -221,6 +203,7 @@ class SqlOrderRepository(TenantStore):
                     currency=order.currency,
                     created_at=order.created_at,
                     version=order.version,
+                    derived_version=order.version,
                     **row,
                 )
             )
@@ -233,6 +216,8 @@ class SqlOrderRepository(TenantStore):
                 stays_sold = order.status.is_paid and OrderStatus(before["status"]).is_paid
                 costs = await close_bill(self._connection, order, stays_sold=stays_sold)
             own = {name: value for name, value in changes.items() if name != "lines"}
+            # All of them, because those of the loaded row may have been stale.
+            own |= derived_values(order) | {"derived_version": order.version + 1}
             await self._write_changes(orders, order, own | {"updated_at": func.platform_now()})
             if "lines" in changes:
                 await self._write_lines(order, changes["lines"], before=before["lines"])
@@ -315,7 +300,7 @@ async def with_lines(
     lines: dict[OrderId, list[Mapping[Any, Any]]] = {row["id"]: [] for row in rows}
     for line in (await connection.execute(lines_query)).mappings():
         lines[line["order_id"]].append(line)
-    return [_to_order(row, lines[row["id"]]) for row in rows]
+    return [to_order(row, lines[row["id"]]) for row in rows]
 
 
 def _may_still_be_paid(customer_id: CustomerId, since: datetime) -> ColumnElement[bool]:
@@ -334,7 +319,8 @@ def _to_row(order: Order) -> Row:
     return to_row(
         order,
         orders,
-        but=("customer_id", "currency", "paid", "earlier_bills", "created_at", "updated_at"),
+        but=_WRITTEN_ELSEWHERE,
+        **derived_values(order),
         status=order.status.value,
         subtotal=order.subtotal.amount,
         charges=charge_rows(order.charges),
@@ -376,7 +362,7 @@ def _to_write_off(row: Mapping[str, Any]) -> WriteOff:
     )
 
 
-def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Order:
+def to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Order:
     currency = row["currency"]
     return from_row(
         Order,

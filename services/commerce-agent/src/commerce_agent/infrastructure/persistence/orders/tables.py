@@ -19,6 +19,9 @@ from sqlalchemy.dialects.postgresql import JSONB, UUID
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.persistence.metadata import belongs_to, metadata, sql_list, tenant_id, timestamp_column
 
+IS_STALE = "derived_version <> version or derived_paid <> paid"
+"""True for an order that has changed since its derived columns were written."""
+
 orders = Table(
     "orders",
     metadata,
@@ -64,6 +67,14 @@ orders = Table(
     Column("requested", JSONB(none_as_null=True)),
     Column("earlier_bills", JSONB, nullable=False, server_default=text("'[]'")),
     Column("is_quiet_change", Boolean, nullable=False, server_default="false"),
+    Column("due_now", BigInteger, nullable=False, server_default="0"),
+    Column("outstanding", BigInteger, nullable=False, server_default="0"),
+    Column("is_on_credit", Boolean, nullable=False, server_default="false"),
+    Column("awaits_cash", Boolean, nullable=False, server_default="false"),
+    Column("awaits_remittance", Boolean, nullable=False, server_default="false"),
+    Column("holds_stock", Boolean, nullable=False, server_default="false"),
+    Column("derived_paid", BigInteger, nullable=False, server_default="0"),
+    Column("derived_version", Integer, nullable=False, server_default="0"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
@@ -122,6 +133,14 @@ orders = Table(
         "voucher_id",
         postgresql_where=text("voucher_id is not null"),
     ),
+    Index(
+        "ix_orders_unpaid",
+        "tenant_id",
+        "confirmed_at",
+        "id",
+        postgresql_where=text("is_on_credit or awaits_cash or awaits_remittance"),
+    ),
+    Index("ix_orders_stale", "tenant_id", "id", postgresql_where=text(IS_STALE)),
     Index("ix_orders_holds", "expires_at", postgresql_where=text("status = 'confirmed'")),
 )
 """Orders. The trigger ``orders_follow_the_graph`` enforces the `OrderStatus` transitions, and
@@ -130,6 +149,7 @@ orders = Table(
 
 ``asked_in`` is the reply that asks the customer to confirm the recap. Only the ledger's trigger
 writes ``paid``. Only the reports read ``earlier_bills``: what was sold before each correction.
+The columns from ``due_now`` to ``derived_version`` come from `derived_values`.
 """
 
 order_lines = Table(

@@ -20,8 +20,7 @@ from commerce_agent.domain.value_objects.order_status import (
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH, of_test_order
-from commerce_agent.infrastructure.persistence.orders.repository import IS_PREPAID, ON_CREDIT
+from commerce_agent.infrastructure.persistence.orders.queries import RUNS_UNPAID, of_test_order
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import payment_proofs as proofs
 from shared.kernel.ids import TenantId
@@ -149,8 +148,8 @@ class SqlPaymentCheckQueries(SqlQueries):
         own = (orders.c.tenant_id == tenant_id) & ~orders.c.is_test
         stage = orders.c.fulfilment_status
         unpaid = (
-            select(IS_PREPAID, stage, func.count())
-            .where(own, AWAITS_CASH | ON_CREDIT)
+            select(~orders.c.awaits_cash, stage, func.count())
+            .where(own, RUNS_UNPAID)
             .group_by(text("1, 2"))
         )
         async with Transaction(self._database, tenant_id) as tx:

@@ -8,7 +8,6 @@ from uuid import UUID
 
 from commerce_agent.domain.services.delivery.rules import Area
 from commerce_agent.domain.value_objects.custom_tool import CustomTool, ToolDefinition
-from commerce_agent.domain.value_objects.deposits import DepositSettings
 from commerce_agent.domain.value_objects.payments import (
     BankAccount,
     CodRule,
@@ -19,7 +18,10 @@ from commerce_agent.domain.value_objects.pricing import Percent
 from commerce_agent.domain.value_objects.tenants.service_rules import ServiceRules, Shift, SlaTarget
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
-from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
+from commerce_agent.infrastructure.persistence.catalogue.deposits import (
+    deposit_settings_row,
+    to_deposit_settings,
+)
 from shared.persistence.mapping import from_row
 
 _MINUTE: Final = timedelta(minutes=1)
@@ -77,7 +79,7 @@ def payment_settings_row(settings: PaymentSettings) -> Row:
         "unique_amount": settings.unique_amount,
         "unique_amount_qris": settings.unique_amount_qris,
         "cash_rounding": settings.cash_rounding,
-        "deposits": asdict(settings.deposits) | {"rule": deposit_row(settings.deposits.rule)},
+        **deposit_settings_row(settings.deposits),
         "cod": {
             "fee": settings.cod.fee,
             "basis_points": settings.cod.rate.basis_points,
@@ -90,7 +92,7 @@ def payment_settings_row(settings: PaymentSettings) -> Row:
 def to_payment_settings(stored: Mapping[str, Any]) -> PaymentSettings:
     if not stored:
         return _DEFAULT_PAYMENT_SETTINGS
-    cod, deposits = stored["cod"], stored.get("deposits", {})
+    cod = stored["cod"]
     return PaymentSettings(
         methods=tuple(map(PaymentMethod, stored["methods"])),
         holds={PaymentMethod(name): n * _MINUTE for name, n in stored["hold_minutes"].items()},
@@ -99,7 +101,7 @@ def to_payment_settings(stored: Mapping[str, Any]) -> PaymentSettings:
         unique_amount=stored["unique_amount"],
         unique_amount_qris=stored.get("unique_amount_qris", True),
         cash_rounding=stored.get("cash_rounding", 0),
-        deposits=DepositSettings(**deposits | {"rule": to_deposit(deposits.get("rule"))}),
+        deposits=to_deposit_settings(stored),
         cod=CodRule(
             fee=cod["fee"],
             rate=Percent(cod.get("basis_points", 0)),

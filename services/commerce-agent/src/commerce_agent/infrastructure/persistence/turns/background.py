@@ -5,6 +5,7 @@ Lookups come from the journals of earlier turns, so erasure and retention remove
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
+from itertools import islice
 from typing import Any, Final
 from uuid import UUID
 
@@ -13,16 +14,16 @@ from pydantic import TypeAdapter
 
 from commerce_agent.application.ports.turns.background import Background, Lookup, PublicVoucher
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.entities.voucher import Uses, VoucherTerms
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.order_status import (
-    ENDED_UNPAID_STATUSES,
-    IN_PROGRESS_STATUSES,
-)
+from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
 from commerce_agent.domain.value_objects.replies import Fact, FactKind, TurnFacts
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import to_discount
+from commerce_agent.infrastructure.persistence.vouchers import HOLDS_USE
 from shared.persistence.metadata import sql_list
 
 _MAX_CATEGORIES: Final = 20
+_MAX_VOUCHERS: Final = 5
 _FACTS: Final = TypeAdapter(TurnFacts)
 
 _CATEGORIES = f"""
@@ -37,9 +38,12 @@ _CATEGORIES = f"""
 """  # noqa: S608 - constants
 """One index probe for each category. ``DISTINCT`` would read every product."""
 _USES = f"""
-    SELECT count(*) FROM orders o WHERE o.tenant_id = :tenant AND o.voucher_id = v.id
-      AND o.status NOT IN ({sql_list(ENDED_UNPAID_STATUSES)}) AND NOT o.is_test
+    SELECT jsonb_build_array(count(*), count(*) FILTER (WHERE orders.customer_id = c.customer_id))
+    FROM orders WHERE orders.tenant_id = :tenant AND orders.voucher_id = v.id
+      AND coalesce(v.max_uses, v.max_uses_per_customer) IS NOT NULL
+      AND {HOLDS_USE.compile(compile_kwargs={"literal_binds": True})}
 """  # noqa: S608 - constants
+"""A voucher's `Uses`. Those of one without a limit are not counted."""
 _STATED_CODES = r"""
     SELECT CASE WHEN word[1] ~ '[0-9]' THEN upper(word[1]) ELSE word[1] END FROM (
         SELECT shop.profile ->> 'about'
@@ -55,15 +59,13 @@ _STATED_CODES = r"""
 Passages, unlike entries, lack what is struck out.
 """
 _VOUCHERS = f"""
-    SELECT jsonb_build_array(code, discount, ends_at) FROM (
+    SELECT jsonb_build_array(code, discount, ends_at, max_uses, max_uses_per_customer, ({_USES}))
+    FROM (
         SELECT * FROM vouchers v WHERE v.tenant_id = :tenant AND active
           AND tstzrange(starts_at, ends_at) @> moment.now
         ORDER BY public DESC, id DESC LIMIT 20) AS v
-    WHERE (public OR code = ANY(ARRAY({_STATED_CODES})))
-      AND (max_uses IS NULL OR max_uses > ({_USES}))
-      AND (max_uses_per_customer IS NULL
-           OR max_uses_per_customer > ({_USES} AND o.customer_id = c.customer_id))
-    ORDER BY public DESC, id DESC LIMIT 5
+    WHERE public OR code = ANY(ARRAY({_STATED_CODES}))
+    ORDER BY public DESC, id DESC
 """  # noqa: S608 - constants
 _VALID_PASSAGES = """
     SELECT DISTINCT concat(e.title, chr(10), p.text)
@@ -141,12 +143,7 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
     return Background(
         customer_name=customer_name or "",
         categories=(*categories[:_MAX_CATEGORIES], *("…" for _ in categories[_MAX_CATEGORIES:])),
-        vouchers=tuple(
-            PublicVoucher(
-                code=code, discount=to_discount(terms), ends_at=end and datetime.fromisoformat(end)
-            )
-            for code, terms, end in row["vouchers"]
-        ),
+        vouchers=tuple(islice(_usable_vouchers(row["vouchers"]), _MAX_VOUCHERS)),
         lookups=tuple(_lookups(row["lookups"], tenant)),
         order_ids=frozenset(OrderId(UUID(each)) for each in order_ids),
         may_have_basket=row["has_basket"],
@@ -154,6 +151,16 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
         may_ask_change=row["may_ask_change"],
         may_ask_return=row["may_ask_return"],
     )
+
+
+def _usable_vouchers(rows: list[Any]) -> Iterator[PublicVoucher]:
+    for code, discount, end, max_uses, per_customer, uses in rows:
+        terms = VoucherTerms(
+            discount=to_discount(discount), max_uses=max_uses, max_uses_per_customer=per_customer
+        )
+        if terms.limit_error(Uses(*uses)) is None:
+            ends_at = end and datetime.fromisoformat(end)
+            yield PublicVoucher(code=code, discount=terms.discount, ends_at=ends_at)
 
 
 def _lookups(rows: list[Any], tenant: Tenant) -> Iterator[Lookup]:

@@ -8,6 +8,7 @@ from starlette.responses import Response
 
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.deposits import BadDueDate, DepositService
+from commerce_agent.domain.entities.orders.settlement import REST_TERM
 from commerce_agent.domain.value_objects.ids import OrderId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
@@ -45,7 +46,7 @@ async def collect_later_dialog(
 ) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     order, now = await order_queries.get(view.tenant_id, order_id), utc_now()
-    term = (await deposits.settings(view.tenant_id)).term
+    term = (await deposits.settings(view.tenant_id)).term or REST_TERM
     due_at = order.due_at if order.due_at and order.due_at > now else now + term
     return view.fragment("console/orders/dialogs/collect_later.html", order=order, due_at=due_at)
 

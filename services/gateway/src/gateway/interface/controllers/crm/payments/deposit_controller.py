@@ -36,7 +36,7 @@ async def get_deposit_settings(
     tenant: ShopReader, deposits: Service[DepositService]
 ) -> DepositSettingsBody:
     """Get the shop's deposit terms."""
-    return DepositSettingsBody.model_validate(await deposits.settings(tenant))
+    return DepositSettingsBody.of(await deposits.settings(tenant))
 
 
 @router.put("/deposit-settings")
@@ -44,7 +44,8 @@ async def set_deposit_settings(
     body: DepositSettingsBody, tenant: ShopWriter, deposits: Service[DepositService]
 ) -> DepositSettingsBody:
     """Replace the shop's deposit terms. Placed orders keep their deposits."""
-    return DepositSettingsBody.model_validate(await deposits.save_settings(tenant, body.settings()))
+    terms = body.settings(await deposits.settings(tenant))
+    return DepositSettingsBody.of(await deposits.save_settings(tenant, terms))
 
 
 @router.post("/orders/{order_id}/request-rest", response_model=OrderResponse, responses=errors(409))

@@ -1,0 +1,36 @@
+"""Stores an order's derived columns again after a write that did not maintain them.
+
+Releases up to 0.3.0 write such rows during an upgrade or after a rollback.
+"""
+
+from typing import Final
+
+import structlog
+from sqlalchemy import select, text, update
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.infrastructure.persistence.orders.derived import derived_values
+from commerce_agent.infrastructure.persistence.orders.repository import read_orders
+from commerce_agent.infrastructure.persistence.orders.tables import IS_STALE, orders
+from shared.kernel.errors import Invalid
+from shared.kernel.ids import TenantId
+
+log = structlog.get_logger()
+
+STALE_ORDERS: Final = select(orders.c.tenant_id, orders.c.id).where(text(IS_STALE))
+
+
+async def derive_again(connection: AsyncConnection, tenant_id: TenantId, order_id: OrderId) -> None:
+    """Write the derived columns alone. The version stays, so no open form becomes outdated."""
+    own = (orders.c.tenant_id == tenant_id, orders.c.id == order_id)
+    query = select(orders).where(*own).with_for_update(skip_locked=True)
+    try:
+        found = [derived_values(each) for each in await read_orders(connection, tenant_id, query)]
+    except (Invalid, ValueError, TypeError, KeyError):  # the audit reports it from now on
+        log.error("order_unreadable", tenant_id=str(tenant_id), order_id=str(order_id))
+        found = [{"derived_paid": orders.c.paid}]
+    for values in found:
+        await connection.execute(
+            update(orders).where(*own).values(**values, derived_version=orders.c.version)
+        )
