@@ -99,6 +99,7 @@ class Shop:
             await self.ticket(word, **link)
         ticket = await self.ticket(word, customer_id=customer)
         words = {"lines": [{"note": word}], "answer": word, "requested_by": "Ani"}
+        words["close_reason"] = word
         await self.new("returns", order_id=order, ticket_id=ticket, status="refused", **words)
         await self.work(chat, order, word)
         merged = new_id()

@@ -49,6 +49,8 @@ class ReturnUnderWay(Conflict):
 
 
 class ReturnUnpaid(Conflict):
+    """No longer raised. Clients of earlier releases know its code."""
+
     code = "return_unpaid"
     message = "The order holds no full payment to refund or to exchange. Record its payment first."
 
@@ -81,7 +83,7 @@ class ReturnStatus(StrEnum):
 _NEXT: Final = {
     ReturnStatus.REQUESTED: (ReturnStatus.APPROVED, ReturnStatus.REFUSED, ReturnStatus.CANCELLED),
     ReturnStatus.APPROVED: (ReturnStatus.RECEIVED, ReturnStatus.CANCELLED),
-    ReturnStatus.RECEIVED: (ReturnStatus.COMPLETED,),
+    ReturnStatus.RECEIVED: (ReturnStatus.COMPLETED, ReturnStatus.CANCELLED),
 }
 
 
@@ -128,20 +130,27 @@ class ReturnAmounts:
     """A return's money, in minor units of its order's currency."""
 
     credit: int = 0
-    """The amount that the customer paid for the returned units."""
+    """The amount that the customer paid, or still owes, for the returned units."""
     price: int = 0
     """The replacement's total, with its shipping fee; zero without one."""
     shipping_fee: int = 0
+    deducted: int = 0
+    """The part of the credit that lowers what is still due on the order."""
+
+    @property
+    def paid(self) -> int:
+        """The part of the credit that is money, to refund or to move to the replacement."""
+        return self.credit - self.deducted
 
     @property
     def due(self) -> int:
         """The amount that the customer still pays."""
-        return max(self.price - self.credit, 0)
+        return max(self.price - self.paid, 0)
 
     @property
     def surplus(self) -> int:
         """The amount that the customer gets back."""
-        return max(self.credit - self.price, 0)
+        return max(self.paid - self.price, 0)
 
 
 @dataclass(eq=False, kw_only=True)
@@ -169,11 +178,18 @@ class Return(Aggregate):
     """As approved, and once it is completed, as booked."""
     received_at: datetime | None = None
     replacement_id: OrderId | None = None
+    close_reason: str = ""
+    """Why staff closed it. The customer is not told."""
     version: int = 1
 
     @property
     def is_exchange(self) -> bool:
         return any(each.wanted for each in self.lines)
+
+    @property
+    def is_closed(self) -> bool:
+        """True if its parcel arrived, and it ended without a refund or a replacement."""
+        return self.status is ReturnStatus.CANCELLED and self.received_at is not None
 
     @property
     def units(self) -> Counter[LineId]:
@@ -224,6 +240,12 @@ class Return(Aggregate):
             replace(each, restocked=each.quantity - written_off.get(each.line_id, 0))
             for each in self.lines
         )
+
+    def close(self, reason: str, *, actor: str, at: datetime) -> None:
+        """End it after its parcel has arrived. Raises `IllegalReturnTransition`, `BadText`."""
+        self.require_next(ReturnStatus.COMPLETED)
+        self.close_reason = paragraph(reason, field="reason", longest=limits.RETURN_NOTE)
+        self.decide(ReturnStatus.CANCELLED, answer="", actor=actor, at=at)
 
     def complete(
         self, amounts: ReturnAmounts, replacement_id: OrderId | None, *, actor: str, at: datetime

@@ -75,6 +75,8 @@ def by_amount(shares: Sequence[Share], amount: int) -> list[Share]:
 
 def quote_refund(order: Order, items: RefundItems, *, left: int) -> list[Share]:
     """Return the shares that a refund of these items would have. Raises `BadRefundItems`."""
+    if items.shares:
+        return list(items.shares)
     positions = {line.id: str(number) for number, line in enumerate(order.lines, start=1)}
     if not items.lines.keys() <= positions.keys():
         raise BadRefundItems

@@ -14,6 +14,7 @@ from commerce_agent.domain.services.refund_shares import quote_refund
 from commerce_agent.domain.value_objects.ids import LineId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.pricing import (
+    Refund,
     RefundItems,
     Share,
 )
@@ -25,16 +26,36 @@ def returnable(order: Order, returns: Collection[Return]) -> dict[LineId, int]:
     has_left = is_in_transit or order.fulfilment_status is FulfilmentStatus.DELIVERED
     if not has_left or order.status is OrderStatus.REFUNDED or order.delivery is None:
         return {}
+    return dict(kept_units(order, returns))
+
+
+def kept_units(order: Order, returns: Collection[Return]) -> Counter[LineId]:
+    """Count the units of each line that no refund or return covers."""
     refunded = _refunded(order) + _units(order, order.refunds.owed)
     # A completed return is among the refunds, unless its provider has refused that refund.
-    used_up = (refunded | _completed(returns)) + _open(returns)
-    return dict(Counter({each.id: each.quantity for each in order.lines}) - used_up)
+    used_up = (refunded | _completed(returns)) + _unbooked(order, returns, closed=True)
+    return Counter({each.id: each.quantity for each in order.lines}) - used_up
+
+
+def is_all_back(order: Order, returns: Collection[Return]) -> bool:
+    """Check whether every unit has come back, and no replacement stands for any."""
+    back = sum(
+        (
+            each.units
+            for each in returns
+            if each.received_at
+            and not (each.replacement_id or (each.status.is_open and each.is_exchange))
+        ),
+        Counter[LineId](),
+    )
+    return bool(back) and all(back[each.id] >= each.quantity for each in order.lines)
 
 
 def require_outside_returns(order: Order, returns: Collection[Return]) -> None:
     """Raise `ReturnUnderWay` if the requested refund would pay or restock a return's units."""
-    used_up = _refunded(order) | _completed(returns if order.refunds.restock else ())
-    taken = used_up + _open(returns) + _units(order, order.refunds.owed)
+    restocks = bool(order.refunds.restock)
+    used_up = _refunded(order) | _completed(returns if restocks else ())
+    taken = used_up + _unbooked(order, returns, closed=restocks) + _units(order, order.refunds.owed)
     if returns and any(taken[each.id] > each.quantity for each in order.lines):
         raise ReturnUnderWay
 
@@ -51,6 +72,11 @@ def credit_shares(order: Order, lines: Sequence[ReturnLine]) -> list[Share]:
     return [quote_refund(order, items_of([each]), left=left)[0] for each in lines]
 
 
+def credit_of(order: Order, order_return: Return) -> Refund | None:
+    """Return the entry with which this return lowered the order's debt."""
+    return next((each for each in order.refunds.done if each.return_id == order_return.id), None)
+
+
 def _refunded(order: Order) -> Counter[LineId]:
     return _units(order, (share for each in order.refunds.done for share in each.shares))
 
@@ -60,8 +86,14 @@ def _units(order: Order, shares: Iterable[Share]) -> Counter[LineId]:
     return sum(counts, Counter())
 
 
-def _open(returns: Iterable[Return]) -> Counter[LineId]:
-    return sum((each.units for each in returns if each.status.is_open), Counter())
+def _unbooked(order: Order, returns: Iterable[Return], *, closed: bool) -> Counter[LineId]:
+    """Count the units of open returns, and of ``closed`` ones, that are not among the refunds."""
+    units = Counter[LineId]()
+    for each in returns:
+        if each.status.is_open or (closed and each.is_closed):
+            credit = credit_of(order, each)
+            units += each.units - _units(order, credit.shares if credit else ())
+    return units
 
 
 def _completed(returns: Iterable[Return]) -> Counter[LineId]:

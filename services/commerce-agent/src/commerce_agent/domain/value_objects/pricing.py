@@ -238,6 +238,8 @@ class RefundItems:
     """Units, by line id."""
     shipping: bool = False
     fees: bool = False
+    shares: tuple["Share", ...] = ()
+    """What is left to pay for the units, if a credit has covered a part of them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -285,6 +287,8 @@ class Refund:
     is_exchange: bool = False
     is_credit: bool = False
     """True if it lowered what the customer still had to pay, so that no money moved."""
+    return_id: UUID | None = None
+    """The return that a credit is for."""
 
     @property
     def amount(self) -> int:
@@ -310,6 +314,11 @@ class Refunds:
     @property
     def amount_owed(self) -> int:
         return sum(each.amount for each in self.owed)
+
+    @property
+    def amount_credited(self) -> int:
+        """The part of the total that returns took off what was still due."""
+        return sum(each.amount for each in self.done if each.is_credit)
 
     def moved(self, old: Sequence[OrderLine], new: Sequence[OrderLine]) -> "Refunds":
         """Follow the lines to their new positions. A removed line's shares get no item."""

@@ -2,12 +2,12 @@
 
 from dataclasses import dataclass
 
-from commerce_agent.application.services.orders.transitions import cancel_order, ship_order
+from commerce_agent.application.services.orders.transitions import ship_order
 from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
+from commerce_agent.application.services.returns.unpaid_orders import take_back_order
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, IllegalOrderTransition, Order
-from commerce_agent.domain.entities.order_return import ReturnUnderWay
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -66,17 +66,13 @@ class CashOrderService:
         Raises:
             OrderNotFound, BadText: nothing is changed.
             IllegalOrderTransition: the order is paid, or has not left the shop.
-            ReturnUnderWay: some of its units belong to a return.
+            ReturnUnderWay: the parcel of one of its returns has not arrived.
         """
         async with self.uow(tenant_id) as uow:
             order, at = await uow.orders.get(order_id), await uow.now()
-            order.take_back(at=at)
-            if any(each.status.is_open for each in await uow.returns.of_order(order_id)):
-                raise ReturnUnderWay
-            await uow.stock.put_back(order)
             request = CancellationRequest(
                 actor=actor, reason=reason, at=at, notify=notify, keep_deposit=keep_deposit
             )
-            await cancel_order(uow, order, request, at=at)
+            await take_back_order(uow, order, request)
             await uow.commit()
         return order

@@ -25,6 +25,7 @@ from commerce_agent.application.services.orders.transitions import (
 from commerce_agent.application.services.payments.methods import payment_offer
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.services.returns.unpaid_orders import has_come_back, take_back_order
 from commerce_agent.application.tasks import expiry_task, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange
@@ -419,11 +420,15 @@ class OrderService:
                     await notify_cancelled(uow, order)
                 await uow.commit(journal_step_for(effect, order))
                 return order
+            request = CancellationRequest(
+                actor=actor, reason=reason, at=at, notify=notify, keep_deposit=keep_deposit
+            )
+            if actor != CUSTOMER and await has_come_back(uow, order):
+                await take_back_order(uow, order, request)
+                await uow.commit(journal_step_for(effect, order))
+                return order
             payment = await open_payment(uow, order)
             if payment is None:
-                request = CancellationRequest(
-                    actor=actor, reason=reason, at=at, notify=notify, keep_deposit=keep_deposit
-                )
                 await cancel_order(uow, order, request, at=at)
                 await uow.commit(journal_step_for(effect, order))
                 return order

@@ -17,6 +17,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import ProofStatus
+from commerce_agent.domain.services.orders.return_credits import renew_credits
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.value_objects.ids import OrderId
 
@@ -48,11 +49,16 @@ async def book_applied(
 
 
 async def complete_sale(
-    uow: UnitOfWork, order: Order, *, at: datetime, keeps_proof: bool = False
+    uow: UnitOfWork,
+    order: Order,
+    *,
+    at: datetime,
+    keeps_proof: bool = False,
+    by_credit: bool = False,
 ) -> None:
     """Mark the order paid, deduct its stock, and queue checks that close its open payment pages."""
     had_proof = order.proof_at is not None
-    order.pay(at=at, keeps_proof=keeps_proof)
+    order.pay(at=at, keeps_proof=keeps_proof, by_credit=by_credit)
     if had_proof and order.proof_at is None:
         await uow.payment_proofs.decide(order.id, ProofStatus.CLOSED, at=at)
         await resolve_sold_out_proof(uow, order, at=at)
@@ -130,6 +136,8 @@ async def reopen_order(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     await uow.flush()  # the database reopens an order only after the reversal
     was_paid, tenant = order.status.is_paid, await uow.tenants.get(order.tenant_id)
     order.reopen(hold=hold_for(tenant, order, at), at=at)
+    if order.fulfilment_status.is_dispatched:
+        renew_credits(order, await uow.returns.of_order(order.id), at=at)
     if was_paid and order.holds_stock:
         await uow.stock.put_back(order)
         await uow.stock.reserve(order)

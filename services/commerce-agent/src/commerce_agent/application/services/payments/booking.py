@@ -26,6 +26,7 @@ from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.orders.return_credits import drop_credits, full_debt
 from commerce_agent.domain.services.payments.receipt_shares import (
     BadFee,
     ReceiptShare,
@@ -90,6 +91,8 @@ async def book_receipts(
         paid_at=options.get("paid_at"),
         paid_into=options.get("paid_into"),
     ).checked(uow)
+    if not options.get("as_unapplied"):
+        await _drop_overpaid_credits(uow, claims, amount, options.get("fee"))
     shares = _shares(claims, amount, options)
     unapplied = amount.amount - sum(each.money for each in shares)
     firsts: dict[CustomerId, Order] = {}
@@ -117,6 +120,26 @@ async def book_receipts(
     if unapplied:
         await _report_unapplied(uow, orders[0], payments[0])
     return payments
+
+
+async def _drop_overpaid_credits(
+    uow: UnitOfWork, claims: Sequence[tuple[Order, Money | None]], amount: Money, fee: Money | None
+) -> None:
+    """Let money pay the units of open returns too, if it is enough. These are then refunded.
+
+    A courier remits what it collected before the units came back.
+    """
+    returns = {
+        order.id: await uow.returns.of_order(order.id)
+        for order, _ in claims
+        if order.refunds.amount_credited
+    }
+    full = {order.id: full_debt(order, returns.get(order.id, ())) for order, _ in claims}
+    needed = sum(claim.amount if claim else full[order.id] for order, claim in claims)
+    is_enough = amount.amount + (fee.amount if fee else 0) >= needed
+    for order, claim in claims:
+        if claim.amount >= full[order.id] if claim else is_enough:
+            drop_credits(order, returns.get(order.id, ()))
 
 
 def _shares(

@@ -9,7 +9,6 @@ from typing import Unpack
 
 from commerce_agent.application.services.payments.applications import (
     book_applied,
-    complete_sale,
     lock_orders,
 )
 from commerce_agent.application.services.payments.booking import (
@@ -29,6 +28,7 @@ from commerce_agent.application.services.payments.status_sync import (
     PaymentConflict,
     PaymentStatusSync,
 )
+from commerce_agent.application.services.returns.unpaid_orders import end_if_settled
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
@@ -49,7 +49,7 @@ from shared.kernel.money import Money
 
 class CannotWaive(Conflict):
     code = "cannot_waive"
-    message = "Only the rest of a part-paid order can be waived. Give a discount or cancel instead."
+    message = "Only a part-paid or sent order can be waived. Give a discount or cancel instead."
 
 
 class CannotApply(Conflict):
@@ -148,7 +148,9 @@ class ManualPaymentService:
     async def waive(
         self, tenant_id: TenantId, order_id: OrderId, *, reason: str, actor: str
     ) -> Order:
-        """Give up the rest of a part-paid order, which makes it paid.
+        """Give up the rest of a part-paid or sent order, which makes it paid.
+
+        An order that has no money and whose goods have all come back is cancelled instead.
 
         Raises `OrderNotFound`, `AlreadyPaid`, `NothingToPay`, `CannotWaive`, `BadText`.
         """
@@ -156,13 +158,13 @@ class ManualPaymentService:
         async with self.uow(tenant_id) as uow:
             order, at = await uow.orders.get(order_id), await uow.now()
             require_payable(order)
-            if not order.is_part_paid:
+            if not (order.is_part_paid or order.fulfilment_status.is_dispatched):
                 raise CannotWaive
             if order.proof_at is not None:
                 raise CannotWaive("A payment proof is waiting. Approve or reject it first.")
-            rest = order.outstanding.amount
-            order.write_off(rest, WriteOffKind.WAIVED, reason=reason, actor=actor, at=at)
-            await complete_sale(uow, order, at=at)
+            if rest := order.outstanding.amount:
+                order.write_off(rest, WriteOffKind.WAIVED, reason=reason, actor=actor, at=at)
+            await end_if_settled(uow, order, actor=actor, at=at, by_credit=not order.paid)
             await uow.commit()
         await self.close_links(tenant_id, [order_id])
         return order

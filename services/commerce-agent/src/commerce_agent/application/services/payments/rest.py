@@ -24,6 +24,8 @@ async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """
     if not order.is_on_credit or order.due_at is None or order.called_off is not None:
         return
+    if not order.outstanding.amount:  # a return that is still open has covered the rest
+        return
     tenant = await uow.tenants.get(order.tenant_id)
     ask_at = rest_request_time(tenant, order, at)
     overdue_at = payment_deadlines.next_daytime(

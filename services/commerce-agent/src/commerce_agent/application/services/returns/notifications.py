@@ -64,8 +64,13 @@ async def notify_customer(
     order_return: Return,
     order: Order,
     replacement: Order | None = None,
+    *,
+    names_debt: bool = False,
 ) -> None:
-    """Queue the message about the latest step, with how to pay a dearer replacement."""
+    """Queue the message about the latest step, with how to pay a dearer replacement.
+
+    With ``names_debt``, it says what is now due on the order.
+    """
     customer = await uow.customers.get(order.customer_id)
     if conversation is None or not customer.accepts_notifications:
         return
@@ -73,11 +78,16 @@ async def notify_customer(
     tenant, at, instructions = await uow.tenants.get(order.tenant_id), await uow.now(), None
     if replacement is not None and replacement.amount_due.amount:
         instructions = current_instructions(tenant, replacement, (), language, at)
-        if replacement.needs_link:
+        if replacement.needs_link and not replacement.collect_later:
             await uow.tx.enqueue(instructions_task(replacement.id))
     number = replacement.number if replacement else None
     step = return_text(
-        order_return, order, language, replacement=number or "", address=tenant.profile.address
+        order_return,
+        order,
+        language,
+        replacement=number or "",
+        address=tenant.profile.address,
+        names_debt=names_debt,
     )
     values = order_values(tenant, customer, order, (), language, at)
     values |= {"return_step": step, "how_to_pay": instructions.text if instructions else None}

@@ -4,6 +4,7 @@ The money that paid the returned units moves to the replacement. That makes it a
 it can be corrected, cancelled, refunded and returned, and a reversed payment reaches it.
 """
 
+from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.application.services.order_numbers import allocate_number
@@ -18,9 +19,9 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.entities.payment import RefundInProgress
+from commerce_agent.domain.services.orders.return_credits import book_credit, paid_part
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.refund_shares import record_exchange
-from commerce_agent.domain.services.returns import items_of
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 
 
@@ -29,7 +30,8 @@ async def place_replacement(
 ) -> None:
     """Confirm the draft with the return's reserved stock and its credit.
 
-    A surplus becomes unapplied money, with a ticket.
+    A surplus becomes unapplied money, with a ticket. What was still due for the returned units is
+    dropped, and the replacement is due instead, on the original's terms.
 
     Raises `RefundInProgress`, `CannotApply`, `OutOfStock`.
     """
@@ -39,8 +41,12 @@ async def place_replacement(
         if receipt.status is PaymentStatus.DISPUTED and order.id in receipt.applied:
             raise CannotApply("This payment is disputed, so its money cannot be used.")
     tenant = await uow.tenants.get(order.tenant_id)
+    was_unpaid = order.runs_unpaid
+    book_credit(order, order_return, at=at)
+    items = paid_part(order, order_return)
+    draft.adjustments = replace(draft.adjustments, carried=sum(e.amount for e in items.shares))
     costs_more = draft.total.amount > draft.adjustments.carried
-    if costs_more and order.payment_method in tenant.payment_settings.methods:
+    if costs_more and (was_unpaid or order.payment_method in tenant.payment_settings.methods):
         draft.payment_method = order.payment_method
     draft.shown, draft.shown_at = draft.recap, at
     uow.orders.add(draft)
@@ -49,7 +55,14 @@ async def place_replacement(
     draft.confirm(draft.recap, number=number, hold=hold_for(tenant, draft, at), at=at)
     await uow.stock.release_wanted(order, order_return)
     await uow.stock.reserve(draft)
-    credit = record_exchange(order, items_of(order_return.lines), at=at)
+    if costs_more and was_unpaid and order.collect_later:
+        due_at = order.due_at if order.due_at and order.due_at > at else None
+        term = tenant.payment_settings.deposits.term
+        draft.allow_collect_later(at=at, due_at=due_at, term=term, actor=actor)
+    if was_unpaid and not order.outstanding.amount:
+        await complete_sale(uow, order, at=at, by_credit=True)
+        await uow.flush()
+    credit = record_exchange(order, items, at=at) if items.lines else 0
     parts = await take_off(uow, order, credit, actor=actor, at=at)
     await uow.flush()  # the database follows the statuses one at a time
     await carry_receipts(uow, parts, draft, actor=actor, at=at)

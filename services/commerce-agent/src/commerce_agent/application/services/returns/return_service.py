@@ -12,12 +12,20 @@ from commerce_agent.application.services.payments.refunds import (
     orders_concerned,
     refund_order,
 )
+from commerce_agent.application.services.returns.lines import (
+    ReturnItem,
+    price_lines,
+    repriced_lines,
+    request_lines,
+    require_on_sale,
+)
 from commerce_agent.application.services.returns.notifications import (
     notify_customer,
     open_return_ticket,
     sync_ticket,
 )
 from commerce_agent.application.services.returns.replacement import place_replacement
+from commerce_agent.application.services.returns.unpaid_orders import end_if_settled, follow_debt
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, OrderNotFound
@@ -26,21 +34,19 @@ from commerce_agent.domain.entities.order_return import (
     NotReturnable,
     Return,
     ReturnAmounts,
-    ReturnLine,
-    ReturnReason,
     ReturnStatus,
-    ReturnUnpaid,
 )
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.orders.exchanges import (
-    price_return,
-    require_for_sale,
-    wanted_item,
+from commerce_agent.domain.services.orders.return_credits import (
+    before_credit,
+    book_credit,
+    drop_credits,
+    paid_part,
+    renew_credits,
 )
 from commerce_agent.domain.services.returns import (
-    credit_shares,
-    items_of,
+    credit_of,
     returnable,
 )
 from commerce_agent.domain.value_objects.ids import (
@@ -48,28 +54,15 @@ from commerce_agent.domain.value_objects.ids import (
     LineId,
     MessageId,
     OrderId,
-    ProductId,
     ReturnId,
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.pricing import Share
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
-from commerce_agent.domain.value_objects.text import paragraph
-from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
 
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ReturnItem:
-    """Units of an order line that are to come back."""
-
-    line_id: LineId
-    quantity: int
-    reason: ReturnReason
-    note: str = ""
-    wanted_variant_id: VariantId | None = None
-    wanted_product_id: ProductId | None = None
-    """By default the line's own product."""
+__all__ = ["ReturnItem", "ReturnService"]
 
 
 @dataclass(slots=True)
@@ -139,7 +132,9 @@ class ReturnService:
             if repeated := next((each for each in returns if each.id == return_id), None):
                 return repeated
             found = _waiting_for(items, returns) if effect else None
-            lines = await _lines(uow, order, items, [each for each in returns if each is not found])
+            lines = await request_lines(
+                uow, order, items, [each for each in returns if each is not found]
+            )
             if found is None:
                 return_id = return_id or ReturnId(new_id())
                 policy = (await uow.tenants.get(tenant_id)).return_policy
@@ -186,18 +181,31 @@ class ReturnService:
     ) -> ReturnAmounts:
         """Return the amounts that `approve` would fix, or after it, that `replace` would book.
 
-        They differ only if money was refunded in between. Raises `ReturnNotFound`, `BadReturn`.
+        They differ only if money has moved in between. Raises `ReturnNotFound`, `BadReturn`.
         """
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(await uow.returns.order_of(return_id))
             found = await uow.returns.get(return_id)
             if not found.status.is_open:
                 return found.amounts or ReturnAmounts()
+            drop_credits(order, await uow.returns.of_order(order.id))
+            credit, order = credit_of(order, found), before_credit(order, found)
             if found.amounts is None:
-                lines = await _repriced(uow, order, found.lines, wanted or {})
+                lines = await repriced_lines(uow, order, found.lines, wanted or {})
             else:
                 lines, shipping_fee = found.lines, found.amounts.shipping_fee
-            return (await _price(uow, order, lines, shipping_fee, PLATFORM))[0]
+            amounts, _ = await price_lines(uow, order, lines, shipping_fee, PLATFORM)
+            return replace(amounts, deducted=credit.amount) if credit else amounts
+
+    async def refund_shares(self, tenant_id: TenantId, return_id: ReturnId) -> Sequence[Share]:
+        """Return the money that `refund` would pay out. Raises `ReturnNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            order = await uow.orders.get(await uow.returns.order_of(return_id))
+            found = await uow.returns.get(return_id)
+            found.require_next(ReturnStatus.COMPLETED)
+            drop_credits(order, await uow.returns.of_order(order.id))
+            book_credit(order, found, at=await uow.now())
+            return paid_part(order, found).shares
 
     async def approve(
         self,
@@ -226,9 +234,9 @@ class ReturnService:
             expect_version(found.version, expected_version)
             if order.status is OrderStatus.REFUNDED:
                 raise NotReturnable(left=0)
-            found.revise(await _repriced(uow, order, found.lines, wanted or {}))
-            await _require_for_sale(uow, order, found.lines)
-            amounts, _ = await _price(uow, order, found.lines, shipping_fee, actor)
+            found.revise(await repriced_lines(uow, order, found.lines, wanted or {}))
+            await require_on_sale(uow, order, found.lines)
+            amounts, _ = await price_lines(uow, order, found.lines, shipping_fee, actor)
             found.approve(amounts, answer=answer, actor=actor, at=step.at)
             await uow.stock.reserve_wanted(order, found)
         return found
@@ -244,9 +252,18 @@ class ReturnService:
     async def cancel(
         self, tenant_id: TenantId, return_id: ReturnId, *, actor: str, answer: str = ""
     ) -> Return:
-        """End a return whose parcel has not arrived, and release what it reserved."""
+        """End a return and release what it reserved. After its parcel's arrival, that closes it."""
         async with self._step(tenant_id, return_id, actor) as step:
             step.order_return.decide(ReturnStatus.CANCELLED, answer=answer, actor=actor, at=step.at)
+            await step.uow.stock.release_wanted(step.order, step.order_return)
+        return step.order_return
+
+    async def close(
+        self, tenant_id: TenantId, return_id: ReturnId, *, actor: str, reason: str = ""
+    ) -> Return:
+        """End a received return without moving money. An unpaid order asks for its units again."""
+        async with self._step(tenant_id, return_id, actor) as step:
+            step.order_return.close(reason, actor=actor, at=step.at)
             await step.uow.stock.release_wanted(step.order, step.order_return)
         return step.order_return
 
@@ -258,7 +275,10 @@ class ReturnService:
         actor: str,
         written_off: Mapping[LineId, int] | None = None,
     ) -> Return:
-        """Restock the parcel's units, except those that are ``written_off``. Raises `BadReturn`."""
+        """Restock the parcel's units, except those that are ``written_off``. Raises `BadReturn`.
+
+        Unless it is an exchange, an unpaid order asks for less from now on.
+        """
         async with self._step(tenant_id, return_id, actor) as step:
             step.order_return.receive(written_off or {}, actor=actor, at=step.at)
             await step.uow.stock.restock(step.order, step.order_return)
@@ -269,17 +289,15 @@ class ReturnService:
 
         Raises:
             BadReturn: no line wants a replacement, or the order has been refunded.
-            ReturnUnpaid, RefundInProgress, CannotApply: the order's money cannot move yet.
+            RefundInProgress, CannotApply: the order's money cannot move yet.
         """
         async with self._step(tenant_id, return_id, actor) as step:
             uow, order, found = step.uow, step.order, step.order_return
             found.require_next(ReturnStatus.COMPLETED)
             if order.status is OrderStatus.REFUNDED:
                 raise BadReturn("The order's money has gone back. End the return with Refund.")
-            if not order.status.is_paid:
-                raise ReturnUnpaid(status=order.status.value)
             fee = found.amounts.shipping_fee if found.amounts else 0
-            amounts, draft = await _price(uow, order, found.lines, fee, actor)
+            amounts, draft = await price_lines(uow, order, found.lines, fee, actor)
             if draft is None:
                 raise BadReturn("This return asks for no replacement. Refund it.")
             await place_replacement(uow, found, order, draft, actor=actor, at=step.at)
@@ -290,25 +308,25 @@ class ReturnService:
     async def refund(
         self, tenant_id: TenantId, return_id: ReturnId, *, actor: str, by_hand: bool = False
     ) -> Return:
-        """Refund what was paid for a received return's units, also in place of an exchange.
+        """Settle a received return, also in place of an exchange.
 
-        A worker asks the provider, and staff get a ticket if it refuses. If the order's money has
-        already gone back, the return just ends.
+        Its value first lowers what is still due, and the rest is refunded. A worker asks the
+        provider, and staff get a ticket if it refuses. With no money to return, it just ends.
 
-        Raises `ReturnUnpaid`, `RefundInProgress`, `SurplusFirst`.
+        Raises `RefundInProgress`, `SurplusFirst`.
         """
         async with self._step(tenant_id, return_id, actor) as step:
             uow, order, found = step.uow, step.order, step.order_return
             found.require_next(ReturnStatus.COMPLETED)
-            if order.status is OrderStatus.CONFIRMED:
-                raise ReturnUnpaid(status=order.status.value)
-            credit = sum(each.amount for each in credit_shares(order, found.lines))
-            found.complete(ReturnAmounts(credit=credit), None, actor=actor, at=step.at)
+            book_credit(order, found, at=step.at)
+            items, credit = paid_part(order, found), credit_of(order, found)
+            money, deducted = sum(e.amount for e in items.shares), credit.amount if credit else 0
+            amounts = ReturnAmounts(credit=money + deducted, deducted=deducted)
+            found.complete(amounts, None, actor=actor, at=step.at)
             await uow.stock.release_wanted(order, found)
-            request = RefundRequest(
-                actor=actor, items=items_of(found.lines), by_hand=by_hand, restock=False
-            )
-            for receipt in await refund_order(uow, order, request) if credit else ():
+            await end_if_settled(uow, order, actor=actor, at=step.at)
+            request = RefundRequest(actor=actor, items=items, by_hand=by_hand, restock=False)
+            for receipt in await refund_order(uow, order, request) if money else ():
                 if receipt.refund_due is not None:
                     await uow.tx.enqueue(check_task(receipt.id))
         return found
@@ -325,77 +343,20 @@ class ReturnService:
             order = (await lock_orders(uow, concerned))[order_id]
             found = await uow.returns.get(return_id)
             step = _Step(uow, order, found, await uow.now())
+            returns, before = await uow.returns.of_order(order_id), replace(order)
+            drop_credits(order, returns)
             yield step
+            renew_credits(order, returns, at=step.at)
+            has_new_debt = await follow_debt(uow, order, before, at=step.at)
             await sync_ticket(uow, found, actor=actor)
             # A refund is announced when it is paid out.
-            if step.replacement or found.status is not ReturnStatus.COMPLETED:
-                await notify_customer(uow, conversation, found, order, step.replacement)
+            if step.replacement or has_new_debt or found.status is not ReturnStatus.COMPLETED:
+                await notify_customer(
+                    uow, conversation, found, order, step.replacement, names_debt=has_new_debt
+                )
             await uow.commit()
 
 
 def _waiting_for(items: Sequence[ReturnItem], returns: Sequence[Return]) -> Return | None:
     waiting = (each for each in returns if each.status is ReturnStatus.REQUESTED)
     return next((e for e in waiting if e.units.keys() == {item.line_id for item in items}), None)
-
-
-async def _lines(
-    uow: UnitOfWork, order: Order, items: Sequence[ReturnItem], others: Sequence[Return]
-) -> tuple[ReturnLine, ...]:
-    left, lines = returnable(order, others), {}
-    for item in items:
-        line, wanted = order.line(item.line_id), None
-        if line.id in lines or item.quantity < 1:
-            raise BadReturn
-        if item.quantity > left.get(line.id, 0):
-            raise NotReturnable(sku=line.sku, left=left.get(line.id, 0))
-        if item.wanted_variant_id is not None:
-            product = await uow.products.get(item.wanted_product_id or line.product_id)
-            wanted = wanted_item(line, product, item.wanted_variant_id)
-        lines[line.id] = ReturnLine(
-            line_id=line.id,
-            product_id=line.product_id,
-            variant_id=line.variant_id,
-            name=line.name,
-            quantity=item.quantity,
-            reason=item.reason,
-            note=paragraph(item.note, field="note", longest=limits.RETURN_NOTE),
-            wanted=wanted,
-        )
-    if not lines:
-        raise BadReturn
-    await _require_for_sale(uow, order, tuple(lines.values()))
-    return tuple(lines.values())
-
-
-async def _repriced(
-    uow: UnitOfWork,
-    order: Order,
-    lines: Sequence[ReturnLine],
-    changes: Mapping[LineId, VariantId | None],
-) -> tuple[ReturnLine, ...]:
-    """Apply staff's choice of variants, and today's prices."""
-    if not changes.keys() <= {each.line_id for each in lines}:
-        raise BadReturn
-    repriced = []
-    for each in lines:
-        variant_id = changes.get(each.line_id, each.wanted.variant_id if each.wanted else None)
-        product = await uow.products.get(each.product_id)
-        if each.wanted and all(variant.id != variant_id for variant in product.variants):
-            product = await uow.products.get(each.wanted.product_id)
-        wanted = wanted_item(order.line(each.line_id), product, variant_id) if variant_id else None
-        repriced.append(replace(each, wanted=wanted))
-    return tuple(repriced)
-
-
-async def _require_for_sale(uow: UnitOfWork, order: Order, lines: Sequence[ReturnLine]) -> None:
-    for each in lines:
-        if each.wanted:
-            product = await uow.products.get(each.wanted.product_id)
-            require_for_sale(order.line(each.line_id), product, each.wanted.variant_id)
-
-
-async def _price(
-    uow: UnitOfWork, order: Order, lines: Sequence[ReturnLine], shipping_fee: int, actor: str
-) -> tuple[ReturnAmounts, Order | None]:
-    tax, at = (await uow.tenants.get(order.tenant_id)).tax, await uow.now()
-    return price_return(order, lines, shipping_fee=shipping_fee, tax=tax, actor=actor, at=at)

@@ -296,10 +296,11 @@ class Settlement(OrderState):
             )
         )
 
-    def pay(self, *, at: datetime, keeps_proof: bool = False) -> None:
+    def pay(self, *, at: datetime, keeps_proof: bool = False, by_credit: bool = False) -> None:
         """Mark the order as paid. Raises `IllegalOrderTransition`.
 
-        A cash or COD order's proof keeps waiting: its customer may have paid twice.
+        A cash or COD order's proof keeps waiting: its customer may have paid twice. ``by_credit``
+        says that a return covered the rest, so that no money came.
         """
         self._require_transition(OrderStatus.PAID)
         self.status, self.expires_at = OrderStatus.PAID, None
@@ -313,7 +314,7 @@ class Settlement(OrderState):
                 number=self.number or "",
                 amount=self.total.amount,
                 currency=self.currency,
-                is_correction=at == self.corrected_at,
+                is_correction=by_credit or at == self.corrected_at,
             )
         )
 

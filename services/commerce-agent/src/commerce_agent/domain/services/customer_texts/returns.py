@@ -14,6 +14,12 @@ _WORDS: Final = {
         "cancelled": "Retur untuk pesanan *{number}* dibatalkan.",
         "received": "📦 Barang retur pesanan *{number}* sudah kami terima.",
         "completed": "🔁 Pengganti untuk pesanan *{number}* sudah dibuat: pesanan *{replacement}*.",
+        "settled": "✅ Retur untuk pesanan *{number}* sudah selesai.",
+        "closed": "Retur untuk pesanan *{number}* sudah kami tutup.",
+        "deducted": "Dipotong dari tagihan: *{amount}*",
+        "debt": "Sisa tagihan pesanan *{number}*: *{amount}*",
+        "no_debt": "Tidak ada lagi tagihan untuk pesanan *{number}*.",
+        "cod": "Kalau sudah membayar ke kurir, kabari kami ya. Pembayaran itu tetap kami hitung.",
         "wanted": " (ditukar dengan {name})",
         "address": "Kirim ke: {address}",
         "shipping_fee": "Ongkir barang pengganti: {amount}",
@@ -27,6 +33,12 @@ _WORDS: Final = {
         "cancelled": "The return for order *{number}* is cancelled.",
         "received": "📦 We have received the items that you returned from order *{number}*.",
         "completed": "🔁 The replacement for order *{number}* is placed: order *{replacement}*.",
+        "settled": "✅ The return for order *{number}* is completed.",
+        "closed": "We have closed the return for order *{number}*.",
+        "deducted": "Taken off your bill: *{amount}*",
+        "debt": "Still due for order *{number}*: *{amount}*",
+        "no_debt": "Nothing more is due for order *{number}*.",
+        "cod": "If you have already paid the courier, please tell us. That payment still counts.",
         "wanted": " (in exchange for {name})",
         "address": "Send them to: {address}",
         "shipping_fee": "Shipping of the replacement: {amount}",
@@ -38,26 +50,47 @@ _WORDS: Final = {
 
 
 def return_text(
-    order_return: Return, order: Order, language: str, *, replacement: str = "", address: str = ""
+    order_return: Return,
+    order: Order,
+    language: str,
+    *,
+    replacement: str = "",
+    address: str = "",
+    names_debt: bool = False,
 ) -> str:
     """Format the message about a return's latest step. ``replacement`` is that order's number.
 
     An approval without an answer of staff names the shop's ``address``.
     """
     words, status = _WORDS[language], order_return.status
-    lines = [words[status].format(number=order.number, replacement=replacement)]
+    step = "closed" if order_return.is_closed else status.value
+    if status is ReturnStatus.COMPLETED and not replacement:
+        step = "settled"
+    lines = [words[step].format(number=order.number, replacement=replacement)]
     if status in (ReturnStatus.APPROVED, ReturnStatus.COMPLETED):
         lines += [
             f"{each.quantity} × {each.name}"
-            + (words["wanted"].format(name=each.wanted.name) if each.wanted else "")
+            + (
+                words["wanted"].format(name=each.wanted.name)
+                if each.wanted and step != "settled"
+                else ""
+            )
             for each in order_return.lines
         ]
         amounts = order_return.amounts or ReturnAmounts()
         lines += [
             words[name].format(amount=format_money(Money(amount, order.currency), language))
-            for name in ("shipping_fee", "due", "surplus")
+            for name in ("deducted", "shipping_fee", "due", "surplus")
             if (amount := getattr(amounts, name))
         ] or [words["even"]]
+    if names_debt:
+        debt = words["debt" if order.amount_due.amount else "no_debt"]
+        lines.append(
+            debt.format(number=order.number, amount=format_money(order.amount_due, language))
+        )
+    awaits_courier = order.is_collected_by_courier and order.awaits_cash
+    if awaits_courier and (names_debt or status is ReturnStatus.APPROVED):
+        lines.append(words["cod"])
     if status not in (ReturnStatus.RECEIVED, ReturnStatus.COMPLETED) and order_return.answer:
         lines += ["", order_return.answer]
     elif status is ReturnStatus.APPROVED and address:

@@ -96,7 +96,7 @@ _CLEAR_FREE_TEXT: Final = """
         UPDATE order_lines SET note = ''
         WHERE tenant_id = :tenant AND order_id IN (TABLE bought) AND note <> ''
     ), returned AS (
-        UPDATE returns SET answer = '', photo_ids = '{}', version = version + 1,
+        UPDATE returns SET answer = '', close_reason = '', photo_ids = '{}', version = version + 1,
             lines = (SELECT jsonb_agg(each || '{"note": ""}') FROM jsonb_array_elements(lines) each)
         WHERE tenant_id = :tenant AND order_id IN (TABLE bought)
     ), sent AS (

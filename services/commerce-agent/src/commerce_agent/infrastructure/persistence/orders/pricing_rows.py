@@ -95,6 +95,7 @@ def refunds_row(refunds: pricing.Refunds) -> Row:
         {"at": each.at.isoformat(), "shares": [asdict(share) for share in each.shares]}
         | ({"is_exchange": True} if each.is_exchange else {})
         | ({"is_credit": True} if each.is_credit else {})
+        | ({"return_id": str(each.return_id)} if each.return_id else {})
         for each in refunds.done
     ]
     row = {"done": done, "asked": refunds.asked, "owed": [asdict(each) for each in refunds.owed]}
@@ -109,6 +110,7 @@ def to_refunds(row: Mapping[str, Any]) -> pricing.Refunds:
             datetime.fromisoformat(each["at"]),
             each.get("is_exchange", False),
             each.get("is_credit", False),
+            UUID(each["return_id"]) if "return_id" in each else None,
         )
         for each in row.get("done", ())
     )

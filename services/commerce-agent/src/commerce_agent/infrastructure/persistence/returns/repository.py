@@ -88,8 +88,13 @@ def _to_row(order_return: Return) -> Row:
         status=order_return.status.value,
         lines=orjson.loads(orjson.dumps(order_return.lines, default=str)),
         photo_ids=list(order_return.photo_ids),
-        amounts=asdict(order_return.amounts) if order_return.amounts else None,
+        amounts=_amounts_row(order_return.amounts) if order_return.amounts else None,
     )
+
+
+def _amounts_row(amounts: ReturnAmounts) -> Row:
+    """Leave out an empty ``deducted``, which release 0.3.0 cannot read."""
+    return {name: value for name, value in asdict(amounts).items() if value or name != "deducted"}
 
 
 def to_return(row: Mapping[Any, Any]) -> Return:

@@ -30,6 +30,7 @@ returns = Table(
     Column("answer", Text, nullable=False, server_default=""),
     Column("amounts", JSONB(none_as_null=True)),
     Column("replacement_id", UUID),
+    Column("close_reason", Text, nullable=False, server_default=""),
     Column("requested_by", Text, nullable=False),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("received_at"),

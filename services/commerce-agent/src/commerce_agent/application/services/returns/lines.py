@@ -1,0 +1,109 @@
+"""Checking and pricing the lines of a return, in the caller's transaction."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import (
+    BadReturn,
+    NotReturnable,
+    Return,
+    ReturnAmounts,
+    ReturnLine,
+    ReturnReason,
+)
+from commerce_agent.domain.services.orders.exchanges import (
+    price_return,
+    require_for_sale,
+    wanted_item,
+)
+from commerce_agent.domain.services.returns import (
+    returnable,
+)
+from commerce_agent.domain.value_objects.ids import (
+    LineId,
+    ProductId,
+    VariantId,
+)
+from commerce_agent.domain.value_objects.text import paragraph
+from shared.kernel import limits
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReturnItem:
+    """Units of an order line that are to come back."""
+
+    line_id: LineId
+    quantity: int
+    reason: ReturnReason
+    note: str = ""
+    wanted_variant_id: VariantId | None = None
+    wanted_product_id: ProductId | None = None
+    """By default the line's own product."""
+
+
+async def request_lines(
+    uow: UnitOfWork, order: Order, items: Sequence[ReturnItem], others: Sequence[Return]
+) -> tuple[ReturnLine, ...]:
+    left, lines = returnable(order, others), {}
+    for item in items:
+        line, wanted = order.line(item.line_id), None
+        if line.id in lines or item.quantity < 1:
+            raise BadReturn
+        if item.quantity > left.get(line.id, 0):
+            raise NotReturnable(sku=line.sku, left=left.get(line.id, 0))
+        if item.wanted_variant_id is not None:
+            product = await uow.products.get(item.wanted_product_id or line.product_id)
+            wanted = wanted_item(line, product, item.wanted_variant_id)
+        lines[line.id] = ReturnLine(
+            line_id=line.id,
+            product_id=line.product_id,
+            variant_id=line.variant_id,
+            name=line.name,
+            quantity=item.quantity,
+            reason=item.reason,
+            note=paragraph(item.note, field="note", longest=limits.RETURN_NOTE),
+            wanted=wanted,
+        )
+    if not lines:
+        raise BadReturn
+    await require_on_sale(uow, order, tuple(lines.values()))
+    return tuple(lines.values())
+
+
+async def repriced_lines(
+    uow: UnitOfWork,
+    order: Order,
+    lines: Sequence[ReturnLine],
+    changes: Mapping[LineId, VariantId | None],
+) -> tuple[ReturnLine, ...]:
+    """Apply staff's choice of variants, and today's prices."""
+    if not changes.keys() <= {each.line_id for each in lines}:
+        raise BadReturn
+    repriced = []
+    for each in lines:
+        variant_id = changes.get(each.line_id, each.wanted.variant_id if each.wanted else None)
+        product = await uow.products.get(each.product_id)
+        if each.wanted and all(variant.id != variant_id for variant in product.variants):
+            product = await uow.products.get(each.wanted.product_id)
+        wanted = wanted_item(order.line(each.line_id), product, variant_id) if variant_id else None
+        repriced.append(replace(each, wanted=wanted))
+    return tuple(repriced)
+
+
+async def require_on_sale(uow: UnitOfWork, order: Order, lines: Sequence[ReturnLine]) -> None:
+    for each in lines:
+        if each.wanted:
+            product = await uow.products.get(each.wanted.product_id)
+            require_for_sale(order.line(each.line_id), product, each.wanted.variant_id)
+
+
+async def price_lines(
+    uow: UnitOfWork, order: Order, lines: Sequence[ReturnLine], shipping_fee: int, actor: str
+) -> tuple[ReturnAmounts, Order | None]:
+    tax, at = (await uow.tenants.get(order.tenant_id)).tax, await uow.now()
+    amounts, draft = price_return(
+        order, lines, shipping_fee=shipping_fee, tax=tax, actor=actor, at=at
+    )
+    return replace(amounts, deducted=min(amounts.credit, order.amount_due.amount)), draft

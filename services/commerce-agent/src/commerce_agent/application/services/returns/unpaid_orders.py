@@ -1,0 +1,76 @@
+"""What becomes of an unpaid order whose goods come back, in the caller's transaction."""
+
+from datetime import datetime
+
+from commerce_agent.application.services.orders.transitions import cancel_order
+from commerce_agent.application.services.payments.applications import complete_sale
+from commerce_agent.application.services.payments.escalations import resolve_overdue
+from commerce_agent.application.services.payments.rest import process_rest
+from commerce_agent.application.services.returns.notifications import sync_ticket
+from commerce_agent.application.tasks import check_task
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import CancellationRequest, Order
+from commerce_agent.domain.entities.order_return import ReturnAmounts, ReturnStatus, ReturnUnderWay
+from commerce_agent.domain.services.orders.return_credits import (
+    book_credit,
+    credit_other_arrivals,
+    drop_credits,
+)
+from commerce_agent.domain.services.returns import credit_of, is_all_back
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+
+
+async def follow_debt(uow: UnitOfWork, order: Order, before: Order, *, at: datetime) -> bool:
+    """Stop asking for the old amount if a return has changed the debt, and say whether it has."""
+    if not before.runs_unpaid or (order.runs_unpaid and order.amount_due == before.amount_due):
+        return False
+    for link in await uow.payments.of_order(order.id):
+        if link.status.is_open:
+            link.close(at=at)
+            await uow.tx.enqueue(check_task(link.id))
+    if not order.amount_due.amount:
+        await resolve_overdue(uow, order, at=at)
+    await process_rest(uow, order, at=at)
+    return True
+
+
+async def has_come_back(uow: UnitOfWork, order: Order) -> bool:
+    """Check whether returns have brought back all the goods of an unpaid order."""
+    is_out = order.runs_unpaid and order.fulfilment_status.is_dispatched
+    return is_out and is_all_back(order, await uow.returns.of_order(order.id))
+
+
+async def end_if_settled(
+    uow: UnitOfWork, order: Order, *, actor: str, at: datetime, by_credit: bool = True
+) -> None:
+    """Pay an order on which nothing is due, or cancel it if it has neither goods nor money."""
+    if order.status is not OrderStatus.CONFIRMED or order.outstanding.amount:
+        return
+    if not order.paid and await has_come_back(uow, order):
+        await take_back_order(uow, order, CancellationRequest(actor=actor, reason="", at=at))
+    else:
+        await complete_sale(uow, order, at=at, by_credit=by_credit)
+    await uow.flush()  # the database follows the statuses one at a time
+
+
+async def take_back_order(uow: UnitOfWork, order: Order, request: CancellationRequest) -> None:
+    """Cancel an unpaid order that has left the shop, and complete its received returns.
+
+    Only the units that no return has brought back are restocked.
+
+    Raises `IllegalOrderTransition`, `ReturnUnderWay`, `BadText`.
+    """
+    returns, at = await uow.returns.of_order(order.id), request.at
+    order.take_back(at=at)
+    drop_credits(order, returns)
+    for each in (each for each in returns if each.status.is_open):
+        if each.status is not ReturnStatus.RECEIVED:
+            raise ReturnUnderWay
+        book_credit(order, each, at=at, whole=True)
+        value = credit.amount if (credit := credit_of(order, each)) else 0
+        each.complete(ReturnAmounts(credit=value, deducted=value), None, actor=request.actor, at=at)
+        await uow.stock.release_wanted(order, each)
+        await sync_ticket(uow, each, actor=request.actor)
+    credit_other_arrivals(order, returns, at=at)
+    await uow.stock.put_back(order)
+    await cancel_order(uow, order, request, at=at)

@@ -1,0 +1,85 @@
+"""Credits: the part of a return's value that lowers what is still due on its order.
+
+A credit is an entry among the order's refunds. It is booked when the parcel arrives, and stays
+provisional while its return is open and its order unpaid, because the return may be closed or the
+full amount may still come. It names its units only if it covers their whole value.
+"""
+
+from collections import Counter
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import datetime
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import Return, ReturnStatus
+from commerce_agent.domain.services.refund_shares import by_amount, quote_refund
+from commerce_agent.domain.services.returns import credit_of, credit_shares, items_of, kept_units
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.pricing import Refund, RefundItems, Share
+
+
+def book_credit(order: Order, order_return: Return, *, at: datetime, whole: bool = False) -> None:
+    """Lower an unpaid order's debt by a return's value, at most to zero.
+
+    With ``whole``, it takes all of the units off an order that is about to be cancelled.
+    """
+    if order.status is not OrderStatus.CONFIRMED:
+        return
+    shares = credit_shares(order, order_return.lines)
+    value = sum(each.amount for each in shares)
+    if taken := by_amount(shares, value if whole else min(value, order.amount_due.amount)):
+        entry = Refund(tuple(taken), at, is_credit=True, return_id=order_return.id)
+        order.refunds = replace(order.refunds, done=(*order.refunds.done, entry))
+
+
+def credit_other_arrivals(order: Order, returns: Collection[Return], *, at: datetime) -> None:
+    """Take the units that came back without a credit or a refund off an order that is cancelled."""
+    remaining = Counter({each.id: each.quantity for each in order.refunds.remaining(order.lines)})
+    if units := remaining - kept_units(order, returns):
+        shares = quote_refund(order, RefundItems(lines=units), left=order.total.amount)
+        entry = Refund(tuple(shares), at, is_credit=True)
+        order.refunds = replace(order.refunds, done=(*order.refunds.done, entry))
+
+
+def drop_credits(order: Order, returns: Collection[Return]) -> None:
+    """Take back the provisional credits."""
+    if order.status is OrderStatus.CONFIRMED:
+        open_ids = {each.id for each in returns if each.status.is_open}
+        done = tuple(each for each in order.refunds.done if each.return_id not in open_ids)
+        order.refunds = replace(order.refunds, done=done)
+
+
+def renew_credits(order: Order, returns: Collection[Return], *, at: datetime) -> None:
+    """Book the provisional credits anew. An exchange has none: its debt passes to a replacement."""
+    drop_credits(order, returns)
+    for each in returns:
+        if each.status is ReturnStatus.RECEIVED and not each.is_exchange:
+            book_credit(order, each, at=at)
+
+
+def full_debt(order: Order, returns: Collection[Return]) -> int:
+    """Return what would be outstanding without the provisional credits."""
+    copy = replace(order)
+    drop_credits(copy, returns)
+    return copy.outstanding.amount
+
+
+def before_credit(order: Order, order_return: Return) -> Order:
+    """Return a copy on which the return's units can be priced: its credit counts as paid."""
+    if (credit := credit_of(order, order_return)) is None:
+        return order
+    done = tuple(each for each in order.refunds.done if each is not credit)
+    return replace(
+        order, refunds=replace(order.refunds, done=done), paid=order.paid + credit.amount
+    )
+
+
+def paid_part(order: Order, order_return: Return) -> RefundItems:
+    """Return the part of a return that its credit leaves: the money to refund or to move."""
+    credit = credit_of(order, order_return)
+    if credit and any(each.units for each in credit.shares):
+        return RefundItems()
+    shares = credit_shares(before_credit(order, order_return), order_return.lines)
+    taken = {each.item: each for each in credit.shares} if credit else {}
+    rest = tuple(each - taken.get(each.item, Share(item=each.item)) for each in shares)
+    return replace(items_of(order_return.lines), shares=rest)
