@@ -168,3 +168,16 @@ async def test_a_large_minimum_fits_the_basket_and_an_outdated_quantity_price_is
 async def test_an_address_with_a_null_character_is_no_server_error(api):
     for path in ("butik?category=%00", "butik?q=a%00b", "bu%00tik", "butik/images/small/a%00"):
         assert (await api.http.get(f"/shop/{path}")).status_code < 500, path
+
+
+async def test_a_sale_strikes_out_the_regular_price(api):
+    sale = {"price": rupiah(150_000), "last_day": "2099-12-31"}
+    await api.must(
+        "POST", "/products/bulk-update", {"variants": [{"sku": "GA-Navy-S", "sale": sale}]}
+    )
+    for path in ("/shop/butik", f"/shop/butik/products/{api.product['id']}"):
+        page = (await api.http.get(path)).text
+        assert "Rp150.000" in page
+        assert "<s>Rp185.000</s>" in page
+        assert "Promo sampai 31 Des 2099" in page
+    assert re.findall(r'"sale": (\d)', page) == ["0", "1", "1", "1", "1", "1"]

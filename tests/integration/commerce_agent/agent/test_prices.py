@@ -56,3 +56,20 @@ async def test_a_customer_below_the_minimum_adds_more_and_gets_the_quantity_pric
         assert "Siap pada: " in "\n".join(await ask(chat_env, "ya"))
         placed = await order(chat_env)
         assert (placed["status"], placed["subtotal"]) == ("confirmed", 126_000)
+
+
+async def test_a_sale_is_quoted_until_it_ends(open_shop: OpenShop) -> None:
+    offer = "Es Kopi Susu Gula Aren dari Rp25.000 jadi Rp19.000 sampai 31 Desember 2099."
+    regular = "Es Kopi Susu Gula Aren harganya Rp25.000."
+    model = ScriptedModel(asks(SEARCH), says(offer), says(offer), says(regular))
+    async with open_shop(model) as chat_env:
+        await chat_env.db.execute(
+            "UPDATE variants SET sale_price = 19000, sale_last_day = '2099-12-31'"
+        )
+        assert await ask(chat_env, "es kopi susu berapa?") == [offer]
+        variant = results(model.calls[-1])[-1]["products"][0]["variants"][0]
+        assert (variant["price"], variant["price_before_sale"]) == ("Rp19.000", "Rp25.000")
+        assert variant["last_day_of_sale"] == "31 Desember 2099"
+
+        await chat_env.db.execute("UPDATE variants SET sale_last_day = '2020-12-31'")
+        assert await ask(chat_env, "berapa tadi?") == [regular]

@@ -99,6 +99,8 @@ async def test_a_product_reads_as_it_was_written(
         "in_stock": False,
         "low_stock_at": None,
         "quantity_prices": [],
+        "sale": None,
+        "current_price": {"amount": 25000, "currency": "IDR"},
     }
     assert (large["stock"], large["price"]["amount"]) == (7, 32000)
 

@@ -9,6 +9,7 @@ from tests.support.gateway.full_shop import a_full_shop
 from tests.support.gateway.orders import orders_api as orders_api
 
 NEW = "/console/products/new/upload"
+SALE = "/console/products/sale"
 DRESS = {
     "name": "Gamis", "price": "185rb", "stock": "5",
     "axis-0": "Warna", "values-0": "Hitam, Navy, navy,", "axis-1": "Ukuran", "values-1": "S, M",
@@ -216,3 +217,29 @@ async def test_a_product_in_a_basket_or_a_voucher_is_archived(http, orders_api, 
         path = f"/products/{product['id']}"
         assert await orders_api.must("DELETE", path) == {"deleted": False}
         assert not (await orders_api.must("GET", path))["active"]
+
+
+async def test_ticked_products_go_on_sale_until_it_is_ended(http, orders_api, owner, agent):
+    dress, coffee, url = await a_dress(http, orders_api, owner), orders_api.product, SALE
+    form = {
+        "product": [dress["id"], coffee["id"]],
+        "mode": "subtract_percent",
+        "price": "20",
+        "last_day": "2099-12-31",
+    }
+    is_problem(await http.post(url, data=form, headers=agent), 403, "scope_missing")
+    too_high = await http.post(url, data=form | {"mode": "set", "price": "100rb"}, headers=owner)
+    assert "AR-250 must be below" in too_high.text
+    assert (await column(orders_api, dress, "sale"))["Navy / M"] is None
+
+    assert (await http.post(url, data=form, headers=owner)).is_success
+    assert await column(orders_api, coffee, "current_price") == {"250g": rupiah(52_000)}
+    for page in (url, f"{url}?product={dress['id']}", "/console/products"):
+        assert "148.000 until 31 Dec 2099" in (await http.get(page, headers=owner)).text.replace(
+            ",", "."
+        )
+
+    ended = await http.post(f"{url}/end", data={"product": dress["id"]}, headers=owner)
+    assert ended.is_success
+    assert (await column(orders_api, dress, "current_price"))["Navy / M"] == rupiah(185_000)
+    assert await column(orders_api, coffee, "current_price") == {"250g": rupiah(52_000)}

@@ -12,6 +12,7 @@ from commerce_agent.application.agent_tools.context import AgentContext, ToolOut
 from commerce_agent.application.agent_tools.prices import (
     derived_prices,
     quantity_price_facts,
+    sale_fact,
     terms_data,
 )
 from commerce_agent.application.agent_tools.variants import Interest, stock_data, variants_data
@@ -213,13 +214,14 @@ def _outcome(
         ProductFact(
             row.name,
             each.name,
-            each.price.amount,
+            each.current_price.amount,
             max(each.stock, 0) if each.track_stock else None,
             row.description,
             surcharge_facts(row.option_groups),
             quantity_prices=quantity_price_facts(each),
             is_made_to_order=not each.track_stock,
             terms=terms if each is row.variants[0] else "",
+            sale=sale_fact(each),
         )
         for row in rows
         for terms in [_terms(context, row)]

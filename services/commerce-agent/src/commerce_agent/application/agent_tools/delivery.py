@@ -307,4 +307,4 @@ class DeliveryTools:
             raise NotForSale
         variant = max(variants, key=lambda each: each.weight_grams)
         item = OrderItem(product_id=handle.product_id, variant_id=variant.id, quantity=quantity)
-        return [item], min(each.price.amount for each in variants) * quantity
+        return [item], min(each.current_price.amount for each in variants) * quantity

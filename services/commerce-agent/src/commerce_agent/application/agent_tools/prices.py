@@ -1,11 +1,12 @@
-"""A product's quantity prices, voucher prices, deposits and order terms as the model sees them."""
+"""A product's lower prices, voucher prices, deposits and order terms as the model sees them."""
 
 from typing import Any, Final
 
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
+from commerce_agent.domain.services.customer_texts.delivery import date_text
 from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, TurnFacts
+from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, SaleFact, TurnFacts
 from shared.kernel.money import Money
 
 MAX_PRICES: Final = 4
@@ -22,15 +23,25 @@ def price_data(context: AgentContext, variant: VariantRow) -> dict[str, Any]:
         for each in variant.lower_prices
     }
     return {
-        "price": format_money(variant.price, context.language),
+        "price": format_money(variant.current_price, context.language),
+        **_sale_data(context, variant),
         **({"is_their_reseller_price": True} if variant.is_list_price else {}),
         **({"quantity_prices": steps} if steps else {}),
     }
 
 
+def _sale_data(context: AgentContext, variant: VariantRow) -> dict[str, str]:
+    if not (sale := variant.running_sale):
+        return {}
+    return {
+        "price_before_sale": format_money(variant.price, context.language),
+        "last_day_of_sale": date_text(sale.last_day, context.language),
+    }
+
+
 def derived_prices(context: AgentContext, row: ProductRow) -> tuple[dict[str, Any], TurnFacts]:
     """Compute, for one unit at each price, the price after a public voucher and the deposit."""
-    prices = sorted({each.price.amount for each in row.variants})[:MAX_PRICES]
+    prices = sorted({each.current_price.amount for each in row.variants})[:MAX_PRICES]
     derived = {
         f"price_with_{each.code}": {
             price: price - terms.off(price) for price in prices if price >= terms.min_spend
@@ -71,3 +82,8 @@ def terms_data(row: ProductRow) -> dict[str, Any]:
 
 def quantity_price_facts(variant: VariantRow) -> tuple[tuple[int, int], ...]:
     return tuple((each.min_quantity, each.price.amount) for each in variant.lower_prices)
+
+
+def sale_fact(variant: VariantRow) -> SaleFact | None:
+    sale = variant.running_sale
+    return SaleFact(variant.price.amount, sale.last_day.isoformat()) if sale else None

@@ -126,11 +126,11 @@ def _prices(
     """State the one price, or the range and, if there are few prices, whose each is."""
     groups = defaultdict(list)
     for each in variants:
-        groups[each.price, each.lower_prices, each.is_list_price].append(each)
+        groups[each.price, each.running_sale, each.lower_prices, each.is_list_price].append(each)
     usual, *others = sorted(groups.values(), key=len, reverse=True)
     if not others:
         return price_data(context, usual[0])
-    prices = sorted({each.price for each in variants}, key=lambda price: price.amount)
+    prices = sorted({each.current_price for each in variants}, key=lambda price: price.amount)
     ends = dict.fromkeys(format_money(prices[end], context.language) for end in (0, -1))
     data: dict[str, Any] = {"price": " - ".join(ends)}
     if len(groups) <= MAX_PRICES:

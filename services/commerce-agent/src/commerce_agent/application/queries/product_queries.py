@@ -8,7 +8,7 @@ from typing import Protocol
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.catalogue.options import OptionGroup
-from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.prices import Priced, QuantityPrice, SalePrice
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.ids import TenantId
@@ -16,7 +16,7 @@ from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class VariantRow:
+class VariantRow(Priced):
     """A variant as customers and the model may see it, so without its cost."""
 
     id: VariantId
@@ -33,6 +33,7 @@ class VariantRow:
     track_stock: bool = True
     low_stock_at: int | None = None
     quantity_prices: tuple[QuantityPrice, ...] = ()
+    sale: SalePrice | None = None
     is_list_price: bool = False
     """True if `price` comes from the price list of the customer who is shown this row."""
 
@@ -42,8 +43,9 @@ class VariantRow:
 
     @property
     def lower_prices(self) -> tuple[QuantityPrice, ...]:
-        """The quantity prices that apply: a price cut or a price list can leave some above it."""
-        return tuple(each for each in self.quantity_prices if each.price.amount < self.price.amount)
+        """The quantity prices that apply: a sale or a price list can leave some above it."""
+        current = self.current_price.amount
+        return tuple(each for each in self.quantity_prices if each.price.amount < current)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from types import EllipsisType
 from typing import Literal
 
+from commerce_agent.application.services.variants import reject_ended_sales
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, SkuTaken
 from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
@@ -12,7 +13,7 @@ from commerce_agent.domain.entities.product import Product, ProductDraft
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.catalogue.options import OptionGroup
-from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, SalePrice
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.clock import Clock
@@ -71,6 +72,7 @@ class ProductService:
                 for draft in drafts
             ]
             _reject_duplicate_skus(products)
+            await reject_ended_sales(uow, (v.sale for each in products for v in each.variants))
             taken = await uow.products.taken_skus(_skus(products))
             if taken and on_existing == "refuse":
                 raise SkuTaken(sorted(taken))
@@ -197,6 +199,7 @@ class ProductService:
         """Add a variant to a product. Raises as `create` does, and `ProductNotFound`."""
         async with self.uow(tenant_id) as uow:
             product = await _get_at_version(uow, product_id, expected_version)
+            await reject_ended_sales(uow, [draft.sale])
             variant = product.add_variant(draft, at=self.now())
             if await uow.products.taken_skus([variant.sku]):
                 raise SkuTaken([variant.sku])
@@ -221,6 +224,7 @@ class ProductService:
         quantity_prices: Sequence[QuantityPrice] | None = None,
         low_stock_at: int | EllipsisType | None = ...,
         cost: Money | EllipsisType | None = ...,
+        sale: SalePrice | EllipsisType | None = ...,
     ) -> Product:
         """Update a variant atomically, as `Product.change_variant` does.
 
@@ -251,6 +255,9 @@ class ProductService:
             )
             if price is not None:
                 product.set_price(variant_id, price, at=at)
+            if sale is not ...:
+                await reject_ended_sales(uow, [sale])
+                product.set_sale(variant_id, sale, at=at)
             if on_hand is not None:
                 product.set_stock(variant_id, on_hand, at=at)
             await uow.commit()

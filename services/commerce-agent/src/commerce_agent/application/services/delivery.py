@@ -239,7 +239,7 @@ async def list_price(uow: UnitOfWork, items: Iterable[Item]) -> int:
     amount = 0
     for item in items:
         variant = (await uow.products.get(item.product_id)).variant(item.variant_id)
-        amount += variant.price.amount * item.quantity
+        amount += variant.current_price.amount * item.quantity
     return amount
 
 

@@ -129,7 +129,8 @@ class PriceListService:
 
 def _priced(variant: VariantRow, prices: CustomerPrices) -> VariantRow:
     price = prices.price_of(variant.id, variant.price)
-    return replace(variant, price=price, is_list_price=price != variant.price)
+    is_lowest = price.amount < variant.current_price.amount
+    return replace(variant, price=price, is_list_price=True) if is_lowest else variant
 
 
 async def _set_prices(

@@ -1,9 +1,10 @@
 """Changes to many variants at once: a product's grid, its copy, and prices and stock in bulk."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from types import EllipsisType
+from zoneinfo import ZoneInfo
 
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, VariantNotFound
@@ -12,7 +13,7 @@ from commerce_agent.domain.entities.product import Product, ProductDraft
 from commerce_agent.domain.services.imports.cells import make_sku
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.catalogue.axes import Axis
-from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, SalePrice
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Detail
@@ -37,6 +38,7 @@ class VariantChange:
     quantity_prices: Sequence[QuantityPrice] | None = None
     low_stock_at: int | EllipsisType | None = ...
     cost: Money | EllipsisType | None = ...
+    sale: SalePrice | EllipsisType | None = ...
     if_price: Money | None = None
     """Skip the change unless the variant still has this price."""
 
@@ -72,6 +74,7 @@ class VariantService:
             duplicate = next(sku for sku in skus if skus.count(sku) > 1)
             raise BadProduct(Detail("%(name)s appears twice", name=duplicate))
         async with self.uow(tenant_id) as uow:
+            await reject_ended_sales(uow, (each.sale for each in changes))
             products = await uow.products.find_listed(skus=skus, names=(), lock=True)
             changed = _apply(changes, products, self.now())
             await uow.commit()
@@ -142,6 +145,16 @@ class VariantService:
         return copy
 
 
+async def reject_ended_sales(
+    uow: UnitOfWork, sales: Iterable[SalePrice | EllipsisType | None]
+) -> None:
+    """Raise `BadProduct` if the last day of a new sale is over in the shop's time zone."""
+    if days := [each.last_day for each in sales if isinstance(each, SalePrice)]:
+        zone = ZoneInfo((await uow.tenants.get(uow.tx.tenant_id)).timezone)
+        if min(days) < (await uow.now()).astimezone(zone).date():
+            raise BadProduct("the last day of a sale must not be in the past", field="last_day")
+
+
 def _apply(
     changes: Sequence[VariantChange], products: Sequence[Product], at: datetime
 ) -> tuple[Variant, ...]:
@@ -168,6 +181,8 @@ def _apply(
         )
         if change.price is not None:
             product.set_price(variant.id, change.price, at=at)
+        if change.sale is not ...:
+            product.set_sale(variant.id, change.sale, at=at)
         if change.on_hand is not None:
             product.set_stock(variant.id, change.on_hand, at=at)
         if change.available is not None:

@@ -39,7 +39,7 @@ from commerce_agent.domain.value_objects.catalogue.options import (
     OptionGroup,
     validate_option_groups,
 )
-from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, SalePrice
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.text import line, lines, optional_line, paragraph
@@ -247,6 +247,12 @@ class Product(Aggregate):
             )
         )
 
+    def set_sale(self, variant_id: VariantId, sale: SalePrice | None, *, at: datetime) -> None:
+        """Start, change or end a variant's sale. Raises as `set_price` does."""
+        before = self.variant(variant_id)
+        if sale != before.sale:
+            self._update_variant(before, before.with_sale(sale), at)
+
     def set_stock(self, variant_id: VariantId, on_hand: int, *, at: datetime) -> None:
         """Set a variant's on-hand quantity, including reserved units.
 
@@ -299,13 +305,16 @@ class Product(Aggregate):
             low_stock_at=before.low_stock_at if low_stock_at is ... else low_stock_at,
             cost=before.cost if cost is ... else cost,
         ).validated()
+        self._update_variant(before, after, at)
+
+    def _update_variant(self, before: Variant, after: Variant, at: datetime) -> None:
         fields = tuple(
             name for name in Variant.__slots__ if getattr(before, name) != getattr(after, name)
         )
         if not fields:
             return
         self._replace_variant(after)
-        self._record(VariantUpdated(**self._event_fields(at), variant_id=variant_id, fields=fields))
+        self._record(VariantUpdated(**self._event_fields(at), variant_id=after.id, fields=fields))
 
     def _append_variant(self, draft: VariantDraft, *, currency: str) -> Variant:
         if len(self.variants) >= MAX_VARIANTS:

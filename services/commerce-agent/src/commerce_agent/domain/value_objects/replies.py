@@ -74,6 +74,14 @@ class LabelledAmount:
 
 
 @dataclass(frozen=True, slots=True)
+class SaleFact:
+    """A running sale: the price without it, in minor units, and its last day as an ISO date."""
+
+    regular_price: int
+    last_day: str
+
+
+@dataclass(frozen=True, slots=True)
 class ProductFact:
     """One variant of a product, with its price in minor units."""
 
@@ -90,6 +98,8 @@ class ProductFact:
     is_made_to_order: bool = False
     terms: str = ""
     """Its product's order terms and options as the agent saw them, for the checking model."""
+    sale: SaleFact | None = None
+    """Set if ``price`` is a sale price."""
 
     @property
     def in_stock(self) -> bool | None:

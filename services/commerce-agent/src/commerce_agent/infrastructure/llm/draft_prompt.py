@@ -164,6 +164,11 @@ def _product(variants: Sequence[ProductFact], text: str, currency: str) -> dict[
     for each in variants:
         prices[_amount(each.price, currency)].append(each.variant)
     usual, *others = sorted(prices, key=lambda price: -len(prices[price]))
+    sales = defaultdict(list)
+    for each in variants:
+        if sale := each.sale:
+            terms = f"until {sale.last_day}, normally {_amount(sale.regular_price, currency)}"
+            sales[terms].append(each.variant or "all")
     first = variants[0]
     data = {
         "about": first.description[:_MAX_TEXT_LENGTH],
@@ -172,6 +177,7 @@ def _product(variants: Sequence[ProductFact], text: str, currency: str) -> dict[
         "stock": "made to order" if first.is_made_to_order else _stock(variants, text),
         "price": usual,
         "other_prices": {price: "|".join(prices[price]) for price in others},
+        "on_sale": {terms: "|".join(names) for terms, names in sales.items()},
         "from_quantity": {str(n): _amount(price, currency) for n, price in first.quantity_prices},
         "terms": max((each.terms for each in variants), key=len),
     }

@@ -23,7 +23,7 @@ from gateway.interface.console import stream as console_stream
 from gateway.interface.console.audit_log import page as audit_log_page
 from gateway.interface.console.broadcasts import consent, editor
 from gateway.interface.console.broadcasts import pages as broadcast_pages
-from gateway.interface.console.catalogue import bulk, grid, options, price_changes, products
+from gateway.interface.console.catalogue import bulk, grid, options, price_changes, products, sales
 from gateway.interface.console.delivery import orders as order_shipping
 from gateway.interface.console.delivery import settings as delivery_settings
 from gateway.interface.console.delivery import shipping as shipping_settings
@@ -133,6 +133,7 @@ def include_routes(app: FastAPI) -> None:
         imports.products_router,  # before the routes that would match "import" as an id
         imports.customers_router,
         bulk.router,
+        sales.router,
         grid.router,
         price_changes.router,
         products.router,

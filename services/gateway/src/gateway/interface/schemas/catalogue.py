@@ -1,10 +1,12 @@
 """Schemas of products and their variants."""
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Annotated
 
 from pydantic import AliasChoices, ConfigDict, Field
 
+from commerce_agent.application.services.variants import VariantChange
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import (
     MAX_IMAGES,
@@ -15,7 +17,11 @@ from commerce_agent.domain.entities.product import (
 )
 from commerce_agent.domain.services.search.preferences import ProductOrder
 from commerce_agent.domain.value_objects.catalogue.axes import MAX_AXES, MAX_AXIS_VALUES, Axis
-from commerce_agent.domain.value_objects.catalogue.prices import MAX_QUANTITY_PRICES, QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.prices import (
+    MAX_QUANTITY_PRICES,
+    QuantityPrice,
+    SalePrice,
+)
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.deposits import DepositRuleBody
@@ -63,6 +69,18 @@ class QuantityPriceBody(RequestBody):
         return QuantityPrice(min_quantity=self.min_quantity, price=self.price.money())
 
 
+class SaleBody(RequestBody):
+    """A price below the regular one, for everybody. It ends by itself."""
+
+    model_config = ConfigDict(from_attributes=True)
+
+    price: MoneyAmount
+    last_day: date = Field(description="Inclusive, in the shop's time zone.")
+
+    def sale(self) -> SalePrice:
+        return SalePrice(price=self.price.money(), last_day=self.last_day)
+
+
 Axes = Annotated[list[AxisBody], Field(max_length=MAX_AXES)]
 QuantityPrices = Annotated[list[QuantityPriceBody], Field(max_length=MAX_QUANTITY_PRICES)]
 
@@ -79,6 +97,7 @@ class VariantCreate(RequestBody):
     low_stock_at: OnHand | None = None
     cost: MoneyAmount | None = None
     quantity_prices: QuantityPrices = []
+    sale: SaleBody | None = None
 
     def draft(self) -> VariantDraft:
         return self.build(
@@ -86,6 +105,7 @@ class VariantCreate(RequestBody):
             price=self.price.money(),
             cost=self.cost.money() if self.cost else None,
             quantity_prices=[each.step() for each in self.quantity_prices],
+            sale=self.sale.sale() if self.sale else None,
         )
 
 
@@ -152,6 +172,7 @@ class VariantUpdate(RequestBody):
     low_stock_at: OnHand | None = Field(default=None, description="Null for the shop's limit.")
     cost: MoneyAmount | None = Field(default=None, description="Null removes it.")
     quantity_prices: QuantityPrices | None = Field(default=None, description="Replaces all.")
+    sale: SaleBody | None = Field(default=None, description="Null ends it.")
 
 
 class ProductDuplicate(RequestBody):
@@ -163,6 +184,16 @@ class VariantBulkChange(RequestBody):
     sku: str = Field(max_length=limits.SKU)
     price: MoneyAmount | None = None
     on_hand: OnHand | None = Field(default=None, description="Includes reserved stock.")
+    sale: SaleBody | None = Field(default=None, description="Null ends it.")
+
+    def change(self) -> VariantChange:
+        sale = self.sale.sale() if self.sale else None
+        return VariantChange(
+            sku=self.sku,
+            price=self.price.money() if self.price else None,
+            on_hand=self.on_hand,
+            sale=sale if "sale" in self.model_fields_set else ...,
+        )
 
 
 class VariantBulkUpdate(RequestBody):
@@ -184,6 +215,10 @@ class VariantResponse(ResponseBody):
     in_stock: bool = Field(default=True, description="Always true if the stock is not tracked.")
     low_stock_at: int | None = None
     quantity_prices: list[QuantityPriceBody] = []
+    sale: SaleBody | None = Field(default=None, description="Null once its last day is over.")
+    current_price: MoneyAmount | None = Field(
+        default=None, description="The lower of `price` and the sale's price."
+    )
 
 
 class ProductResponse(ResponseBody):

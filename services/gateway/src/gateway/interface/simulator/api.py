@@ -59,7 +59,11 @@ async def list_catalogue(
     """List variants on sale, as a customer sees them in the shop's WhatsApp catalogue."""
     found = await get_container(request).catalogue_search.search(shop.tenant_id, search, limit=30)
     items = [
-        {"sku": each.sku, "name": f"{product.name} {each.name}".strip(), "price": each.price}
+        {
+            "sku": each.sku,
+            "name": f"{product.name} {each.name}".strip(),
+            "price": each.current_price,
+        }
         for product in found.products
         for each in product.variants
     ]

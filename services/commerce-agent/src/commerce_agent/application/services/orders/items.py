@@ -91,11 +91,10 @@ async def products_in(uow: UnitOfWork, order: Order) -> dict[ProductId, Product]
 
 async def _lower_prices(uow: UnitOfWork, order: Order) -> LowerPrices:
     products = await products_in(uow, order)
-    steps = {
-        each.variant_id: products[each.product_id].variant(each.variant_id).quantity_prices
-        for each in order.lines
-    }
-    return LowerPrices(steps, await uow.price_lists.prices_for(order.customer_id, steps))
+    variants = [products[each.product_id].variant(each.variant_id) for each in order.lines]
+    steps = {each.id: each.quantity_prices for each in variants}
+    on_sale = {each.id: each.current_price for each in variants if each.running_sale}
+    return LowerPrices(steps, await uow.price_lists.prices_for(order.customer_id, steps), on_sale)
 
 
 async def reprice(uow: UnitOfWork, order: Order, *, at: datetime) -> tuple[PriceChange, ...]:

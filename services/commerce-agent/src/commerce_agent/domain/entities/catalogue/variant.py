@@ -6,7 +6,12 @@ from dataclasses import dataclass, field, replace
 from itertools import pairwise
 
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, StockNotTracked
-from commerce_agent.domain.value_objects.catalogue.prices import MAX_QUANTITY_PRICES, QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.prices import (
+    MAX_QUANTITY_PRICES,
+    Priced,
+    QuantityPrice,
+    SalePrice,
+)
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.tenants.locale import currency as read_currency
 from commerce_agent.domain.value_objects.text import line, optional_line
@@ -36,10 +41,11 @@ class VariantDraft:
     low_stock_at: int | None = None
     cost: Money | None = None
     quantity_prices: Sequence[QuantityPrice] = ()
+    sale: SalePrice | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Variant:
+class Variant(Priced):
     """One size, flavour or packaging of a product: the unit that is priced, stocked and sold."""
 
     id: VariantId
@@ -61,11 +67,12 @@ class Variant:
     cost: Money | None = None
     """What one unit costs the shop. Customers and the model never see it."""
     quantity_prices: tuple[QuantityPrice, ...] = ()
+    sale: SalePrice | None = None
 
     @classmethod
     def create(cls, draft: VariantDraft, *, currency: str) -> "Variant":
         """Raises `BadProduct`, `BadText`, `CurrencyMismatch`."""
-        return cls(
+        variant = cls(
             id=VariantId(new_id()),
             sku=_sku(draft.sku),
             name=draft.name,
@@ -78,7 +85,16 @@ class Variant:
             low_stock_at=draft.low_stock_at,
             cost=draft.cost,
             quantity_prices=tuple(draft.quantity_prices),
-        ).validated()
+        )
+        return variant.validated().with_sale(draft.sale)
+
+    def with_sale(self, sale: SalePrice | None) -> "Variant":
+        """Return the variant with another sale, or none. Raises as `create` does."""
+        if sale and validate_price(sale.price, self.price.currency).amount >= self.price.amount:
+            raise BadProduct(
+                Detail("the sale price of %(sku)s must be below its regular price", sku=self.sku)
+            )
+        return replace(self, sale=sale)
 
     def validated(self) -> "Variant":
         """Check and normalize what `Product.change_variant` may change. Raises as `create` does."""
@@ -94,7 +110,7 @@ class Variant:
         )
 
     def copy(self) -> VariantDraft:
-        """Return a draft with the same price and terms, but without a SKU or stock."""
+        """Return a draft with the same price and terms, but without a SKU, stock or sale."""
         return VariantDraft(
             sku="",
             name=self.name,

@@ -124,6 +124,11 @@ def day_text(day: date, language: str) -> str:
     return format_date(day, "EEEE d MMM", locale=language if language in _TEXTS else "id")
 
 
+def date_text(day: date, language: str) -> str:
+    """Format a date, such as "31 Desember 2026"."""
+    return format_date(day, "d MMMM y", locale=language if language in _TEXTS else "id")
+
+
 def last_address_text(delivery: Delivery, language: str) -> str:
     return _words(language)["last_address"].format(address=" ".join(delivery.address.split()))
 

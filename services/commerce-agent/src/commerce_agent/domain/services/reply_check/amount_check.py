@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from decimal import Decimal
 
 from commerce_agent.domain.services.reply_check.derivation import TOTALS, Derivation, percent_of
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Passage, Problem, Topic
@@ -51,11 +52,16 @@ def check_amounts(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
         if not check.supports(figure):
             quoted = reply.quote(figure.amount)
             yield Problem(FactKind.AMOUNT, quoted, check.explain(figure), Topic.AMOUNT)
+    percentages = {*check.derive.percentages} | {
+        Decimal(round(100 - 100 * each.price / each.sale.regular_price))
+        for each in products_of(reply.mentions) or evidence.index.products
+        if each.sale
+    }
     for match in PERCENT.finditer(reply.masked):
         clause = reply.clause_at(Range(*match.span()))
         is_offer = DISCOUNT.search(clause.text) or reply.masked.startswith(" off", match.end())
         is_denied = NOT.search(reply.words_of(reply.sentence(clause)))
-        if is_offer and not is_denied and percent_of(match) not in check.derive.percentages:
+        if is_offer and not is_denied and percent_of(match) not in percentages:
             reason = "no tool or text of the shop gave this percentage"
             yield Problem(FactKind.PROMISE, reply.quote(clause), reason, Topic.OFFER)
 
@@ -68,7 +74,13 @@ class _AmountCheck:
     def supports(self, figure: Figure) -> bool:
         """Judge the next amount. One of the shop's may be an operand of those after it."""
         result = self._equation(figure)
-        rules = (self._is_computed, self._is_price, self._is_quoted, self._is_derived)
+        rules = (
+            self._is_computed,
+            self._is_price,
+            self._is_sale,
+            self._is_quoted,
+            self._is_derived,
+        )
         if any(rule(figure) for rule in rules) if result is None else figure.value == result:
             self.derive.stated.append(figure)
             return True
@@ -176,6 +188,14 @@ class _AmountCheck:
         if figure.roles & TOTALS and not is_own and self._has_total_elsewhere(figure):
             return False
         return figure.value in self._prices(figure) or figure.value in self._surcharges(figure)
+
+    def _is_sale(self, figure: Figure) -> bool:
+        """One of a sale's two prices or their difference, after a word such as "diskon"."""
+        return figure.roles - set(Use) == {AmountRole.DISCOUNT} and any(
+            figure.value in (each.price, regular := each.sale.regular_price, regular - each.price)
+            for each in self._products(figure)
+            if each.sale
+        )
 
     def _surcharges(self, figure: Figure) -> set[int]:
         """Return the surcharge of the option named last before an amount, or else after it."""

@@ -113,6 +113,7 @@ class Derivation:
                 for extra in {0, sum(options), *options}:
                     unit = product.price_for(n) + extra
                     found |= {unit * n, (product.price + extra) * n}
+                    found |= {(product.sale.regular_price + extra) * n} if product.sale else set()
                     found |= {unit} if product.price_for(n) < product.price else set()
         return found
 

@@ -16,6 +16,7 @@ from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.catalogue.deposits import to_deposit
 from commerce_agent.infrastructure.persistence.catalogue.options import to_option_groups
 from commerce_agent.infrastructure.persistence.catalogue.repository import PRODUCT_COLUMNS
+from commerce_agent.infrastructure.persistence.catalogue.sales import select_variants, to_sale
 from commerce_agent.infrastructure.persistence.catalogue.values import to_axes, to_quantity_prices
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
@@ -120,10 +121,8 @@ async def variants_of(
     found: defaultdict[UUID, list[VariantRow]] = defaultdict(list)
     if product_ids:
         query = (
-            select(variants)
-            .where(
-                variants.c.tenant_id == tenant_id, variants.c.product_id.in_(product_ids), *where
-            )
+            select_variants(tenant_id)
+            .where(variants.c.product_id.in_(product_ids), *where)
             .order_by(variants.c.product_id, variants.c.position, variants.c.id)
         )
         for row in (await connection.execute(query)).mappings():
@@ -153,4 +152,5 @@ def to_variant_row(row: Mapping[Any, Any]) -> VariantRow:
         stock=row["on_hand"] - row["reserved"],
         is_list_price=False,
         quantity_prices=to_quantity_prices(row),
+        sale=to_sale(row),
     )

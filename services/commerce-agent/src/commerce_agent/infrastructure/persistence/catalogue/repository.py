@@ -37,6 +37,12 @@ from commerce_agent.infrastructure.persistence.catalogue.options import (
     option_rows,
     to_option_groups,
 )
+from commerce_agent.infrastructure.persistence.catalogue.sales import (
+    sale_columns,
+    select_variants,
+    to_sale,
+    write_sales,
+)
 from commerce_agent.infrastructure.persistence.catalogue.stock import (
     low_stock_events,
     record_stock_adjustments,
@@ -150,8 +156,8 @@ class SqlProductRepository(TenantStore):
         if row is None:
             return None
         variant_query = (
-            select(variants)
-            .where(variants.c.tenant_id == self._tenant_id, variants.c.product_id == product_id)
+            select_variants(self._tenant_id)
+            .where(variants.c.product_id == product_id)
             .order_by(variants.c.position, variants.c.id)
         )
         rows = (await self._connection.execute(variant_query)).mappings().all()
@@ -181,8 +187,8 @@ class SqlProductRepository(TenantStore):
             .order_by(products.c.id)
         )
         variant_query = (
-            select(variants)
-            .where(variants.c.tenant_id == self._tenant_id, variants.c.product_id == func.any(ids))
+            select_variants(self._tenant_id)
+            .where(variants.c.product_id == func.any(ids))
             .order_by(variants.c.sku)  # the lock order that orders use
         )
         if lock:
@@ -305,6 +311,7 @@ class SqlProductRepository(TenantStore):
         for old, new in changed:
             if new.id not in written:
                 await self._raise_stock_conflict(old, new)
+        await write_sales(self._connection, self._tenant_id, changed)
         await record_stock_adjustments(self._connection, self._tenant_id, found, self._stock_cause)
 
     async def _raise_stock_conflict(self, old: Variant, new: Variant) -> NoReturn:
@@ -336,6 +343,7 @@ def _variant_columns(variant: Variant) -> Row:
         attributes=dict(variant.attributes),
         cost=None if variant.cost is None else variant.cost.amount,
         quantity_prices=quantity_price_rows(variant.quantity_prices),
+        **sale_columns(variant.sale),
     )
 
 
@@ -388,4 +396,5 @@ def _to_variant(row: Mapping[Any, Any]) -> Variant:
         price=Money(row["price"], row["currency"]),
         cost=None if row["cost"] is None else Money(row["cost"], row["currency"]),
         quantity_prices=to_quantity_prices(row),
+        sale=to_sale(row),
     )

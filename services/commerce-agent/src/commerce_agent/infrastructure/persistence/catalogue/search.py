@@ -7,7 +7,7 @@ ranks. Prices and stock are always current; only the cached vocabulary may be sl
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID
 
@@ -282,4 +282,5 @@ async def _page(
 
 
 def _variant_row(variant: Mapping[str, Any]) -> VariantRow:
-    return to_variant_row({**variant, "id": UUID(variant["id"])})
+    last_day = variant["sale_last_day"] and date.fromisoformat(variant["sale_last_day"])
+    return to_variant_row({**variant, "id": UUID(variant["id"]), "sale_last_day": last_day})

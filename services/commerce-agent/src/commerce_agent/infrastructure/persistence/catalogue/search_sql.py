@@ -13,27 +13,31 @@ from commerce_agent.domain.services.search.query_terms import segments_of
 from commerce_agent.domain.services.search.synonyms import Phrase
 from commerce_agent.domain.services.search.vocabulary import MIN_PREFIX_LENGTH, Term
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
+from commerce_agent.infrastructure.persistence.catalogue.sales import SALE_LASTS
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.metadata import sql_list
 
 FOR_SALE: Final = """p.tenant_id = :tenant AND p.active AND EXISTS (
     SELECT FROM variants v WHERE v.tenant_id = :tenant AND v.product_id = p.id AND v.active)"""
 """Active products of the tenant with at least one active variant."""
-_OFFERED = """v.tenant_id = :tenant AND v.product_id = p.id AND v.active
-    AND v.price BETWEEN :min_price AND :max_price"""
+_PRICE = f"least(v.price, CASE WHEN {SALE_LASTS} THEN v.sale_price END)"
+"""`Priced.current_price`, by which the database has to filter and sort before it pages."""
+_OFFERED = f"""v.tenant_id = :tenant AND v.product_id = p.id AND v.active
+    AND {_PRICE} BETWEEN :min_price AND :max_price"""
 _IN_STOCK = f"""EXISTS (SELECT FROM variants v WHERE {_OFFERED}
     AND (v.on_hand > v.reserved OR NOT v.track_stock))"""
-_PAGE = """
+_PAGE = f"""
     SELECT found.*, (
-        SELECT jsonb_agg(to_jsonb(v) - 'tenant_id' ORDER BY v.position, v.id) FROM variants v
+        SELECT jsonb_agg(to_jsonb(v) - 'tenant_id' || jsonb_build_object('sale_lasts', {SALE_LASTS})
+                         ORDER BY v.position, v.id) FROM variants v
         WHERE v.tenant_id = :tenant AND v.product_id = found.id AND v.active
-          AND v.price BETWEEN :min_price AND :max_price) AS variants
+          AND {_PRICE} BETWEEN :min_price AND :max_price) AS variants
     FROM (
         SELECT p.id, p.name, p.category, p.description, p.active, p.images, p.version,
                p.option_groups, p.deposit, p.axes, p.lead_days, p.min_quantity,
                p.created_at, p.updated_at, count(*) OVER () AS total,
-               row_number() OVER (ORDER BY {order}) AS place
-        FROM products p WHERE {which} ORDER BY place LIMIT :limit
+               row_number() OVER (ORDER BY {{order}}) AS place
+        FROM products p WHERE {{which}} ORDER BY place LIMIT :limit
     ) AS found ORDER BY place
 """
 _ORDER = """lower(p.name) = ANY(:whole_names) DESC, {occurs} {where} DESC, {hinted} DESC,
@@ -48,8 +52,8 @@ _NAME_OR_VARIANT = "AC"
 """Weights in ``products.search``: A is the name, B the category and stems, C the variants."""
 
 _PREFERRED: Final = {
-    ProductOrder.CHEAPEST: f"(SELECT min(v.price) FROM variants v WHERE {_OFFERED}),",
-    ProductOrder.PRICIEST: f"(SELECT max(v.price) FROM variants v WHERE {_OFFERED}) DESC,",
+    ProductOrder.CHEAPEST: f"(SELECT min({_PRICE}) FROM variants v WHERE {_OFFERED}),",
+    ProductOrder.PRICIEST: f"(SELECT max({_PRICE}) FROM variants v WHERE {_OFFERED}) DESC,",
     ProductOrder.BEST_SELLING: """array_position(CAST(:best_sellers AS uuid[]), p.id),
         p.description ~* 'paling lak|paling laris|terlaris|best.?sell' DESC,""",
 }

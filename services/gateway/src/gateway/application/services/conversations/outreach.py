@@ -109,7 +109,7 @@ class Outreach:
         if self.price_lists is not None:
             offered = await self.price_lists.priced_for(tenant_id, chat.customer_id, offered)
         [product] = offered
-        variants = [(v.name, v.price, v.in_stock) for v in product.variants]
+        variants = [(v.name, v.current_price, v.in_stock) for v in product.variants]
         language, _ = await self._language_and_timezone(tenant_id, chat)
         text = product_text(product.name, product.description, variants, language)
         image = first_image(tenant_id, product.images)

@@ -88,7 +88,7 @@ class BasketLine:
 
     @property
     def unit_price(self) -> Money:
-        price = price_for(self.product_units, self.variant.price, self.variant.quantity_prices)
+        price = price_for(self.product_units, self.variant.current_price, self.variant.lower_prices)
         return sum((each.surcharge for each in self.options), price)
 
     @property

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Final, NamedTuple
+from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.channel_queries import ChannelQueries, ChannelRow
@@ -16,6 +17,7 @@ from commerce_agent.domain.entities.tenant import Tenant, TenantNotFound, Tenant
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.application.services.storefront.limits import RateLimit, Slots
 from gateway.application.ttl_cache import TtlCache
+from shared.kernel.clock import utc_now
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
 from shared.media.shop import may_show
@@ -39,6 +41,11 @@ class Storefront:
     categories: Sequence[str]
     channel: ChannelRow | None
     """The channel that receives visitors' orders."""
+
+    @property
+    def today(self) -> date:
+        """Part of the cache keys of products, so that no sale is shown after its last day."""
+        return utc_now().astimezone(ZoneInfo(self.tenant.timezone)).date()
 
     def max_units(self, product: ProductRow) -> int:
         """Return the most units of one variant that the chat's basket will take."""
@@ -98,11 +105,11 @@ class StorefrontCatalogue:
 
     async def listing(self, shop: Storefront, selection: Selection) -> Listing:
         """Return a page of products, or the best matches of a search."""
-        return await self._listings.get((shop.tenant.id, selection))
+        return await self._listings.get((shop.tenant.id, shop.today, selection))
 
     async def products(self, shop: Storefront, ids: Iterable[ProductId]) -> Sequence[ProductRow]:
         """Return those of the products that are for sale."""
-        return await self._details.get((shop.tenant.id, tuple(dict.fromkeys(ids))))
+        return await self._details.get((shop.tenant.id, shop.today, tuple(dict.fromkeys(ids))))
 
     async def _read_shop(self, key: tuple[TenantId, int]) -> Storefront:
         tenant_id, _ = key
@@ -113,8 +120,8 @@ class StorefrontCatalogue:
                 await order_channel(self._channels, tenant_id),
             )
 
-    async def _read_listing(self, key: tuple[TenantId, Selection]) -> Listing:
-        tenant_id, (query, category, before) = key
+    async def _read_listing(self, key: tuple[TenantId, date, Selection]) -> Listing:
+        tenant_id, _, (query, category, before) = key
         async with self._connections.take():
             if query:
                 found = await self._search.search(tenant_id, query, limit=MAX_FOUND)
@@ -127,9 +134,9 @@ class StorefrontCatalogue:
         return Listing(_public(tenant_id, rows), len(ids) > PAGE_SIZE)
 
     async def _read_products(
-        self, key: tuple[TenantId, tuple[ProductId, ...]]
+        self, key: tuple[TenantId, date, tuple[ProductId, ...]]
     ) -> Sequence[ProductRow]:
-        tenant_id, ids = key
+        tenant_id, _, ids = key
         async with self._connections.take():
             return _public(tenant_id, await self._products.get_many(tenant_id, ids) if ids else ())
 

@@ -106,6 +106,8 @@ FIELDS: Final = {
     "events": N_("Events"),
     "text": N_("Text"),
     "price": N_("Price"),
+    "sale_price": N_("Sale price"),
+    "sale_last_day": N_("Last day of the sale"),
     "option_groups": N_("Options"),
     "required": N_("Required"),
     "multiple": N_("Several choices"),

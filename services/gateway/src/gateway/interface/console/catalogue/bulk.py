@@ -1,9 +1,9 @@
 """The page that changes many prices and stocks at once."""
 
 from enum import StrEnum
-from typing import Annotated, Final
+from typing import Annotated, Any, Final
 
-from fastapi import Form, Response
+from fastapi import Depends, Form, Response
 from pydantic import Field
 from starlette.datastructures import FormData
 
@@ -50,15 +50,15 @@ class BulkForm(FormModel):
     mode: PriceMode = PriceMode.SET
 
 
-@router.get("")
-async def bulk_page(
+async def chosen_products(
     view: CurrentView,
     product_queries: Service[ProductQueries],
     q: Search = "",
     category: str = "",
     product: ProductId | None = None,
     cursor: str | None = None,
-) -> Response:
+) -> dict[str, Any]:
+    """Return one product or a page of a search, as the template's ``products`` and ``page``."""
     if product:
         page, products = None, [await product_queries.get(view.tenant_id, product)]
     else:
@@ -72,7 +72,15 @@ async def bulk_page(
             by_name=True,
         )
         products = list(page.data)
-    return await view.page("console/products/bulk.html", products=products, page=page)
+    return {"products": products, "page": page}
+
+
+ChosenProducts = Annotated[dict[str, Any], Depends(chosen_products)]
+
+
+@router.get("")
+async def bulk_page(view: CurrentView, chosen: ChosenProducts) -> Response:
+    return await view.page("console/products/bulk.html", **chosen)
 
 
 @router.post("")
@@ -88,7 +96,9 @@ async def save_bulk(
     for product in await product_queries.get_many(view.tenant_id, form.product):
         for variant in product.variants:
             own = first_filled(fields, f"price-{variant.id}", f"price-{product.id}")
-            price = money_in(fields, own, currency) or _for_all(fields, form.mode, variant.price)
+            price = money_in(fields, own, currency) or price_for_all(
+                fields, form.mode, variant.price
+            )
             counted = first_filled(fields, f"stock-{variant.id}", f"stock-{product.id}", "stock")
             stock = count_in(fields, counted) if variant.track_stock else None
             if price != variant.price:
@@ -110,7 +120,8 @@ async def save_bulk(
     return done(_("Variants changed: %(count)s", count=len(changes)), undo=undo_of(prices))
 
 
-def _for_all(fields: FormData, mode: PriceMode, old: Money) -> Money:
+def price_for_all(fields: FormData, mode: PriceMode, old: Money) -> Money:
+    """Return what the price field for all products makes of a price."""
     if not (text := text_in(fields, "price")):
         return old
     if mode in (PriceMode.ADD_PERCENT, PriceMode.SUBTRACT_PERCENT):

@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from commerce_agent.application.ports.catalogue import CatalogueSearch, SearchResult
 from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
 from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.application.services.variants import VariantChange, VariantService
+from commerce_agent.application.services.variants import VariantService
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.application.services.product_images import IMAGE_TYPES, ProductImageService
@@ -109,18 +109,14 @@ async def update_many_variants(
     variants: Service[VariantService],
     caller: AddedCaller = None,
 ) -> VariantBulkResponse:
-    """Set the price or stock of up to 500 variants, by SKU. If one is refused, none changes.
+    """Set the price, sale or stock of up to 500 variants, by SKU. If one is refused, none changes.
 
-    A price needs the scope `products:write`. Returns 404 `variant_not_found` for an unknown SKU.
+    A price or a sale needs the scope `products:write`. Returns 404 `variant_not_found` for an
+    unknown SKU.
     """
-    if caller is not None and any(each.price for each in body.variants):
+    changes = [each.change() for each in body.variants]
+    if caller is not None and any(each.price or each.sale is not ... for each in changes):
         caller.require(Scope.PRODUCTS_WRITE)
-    changes = [
-        VariantChange(
-            sku=each.sku, price=each.price.money() if each.price else None, on_hand=each.on_hand
-        )
-        for each in body.variants
-    ]
     changed = await variants.change_many(tenant, changes)
     return VariantBulkResponse.model_validate({"variants": changed})
 
@@ -265,7 +261,7 @@ async def update_variant(
     response: Response,
     caller: AddedCaller = None,
 ) -> Product:
-    """Update a variant's price, stock on hand, name, weight, attributes or active state.
+    """Update a variant's price, sale, stock on hand, name, weight, attributes or active state.
 
     The scope `stock:write` allows only `on_hand`; anything else needs `products:write`.
     Returns 409 `stock_below_reserved` if the stock would fall below what orders have reserved, and
@@ -281,6 +277,8 @@ async def update_variant(
         changes["cost"] = body.cost.money()
     if body.quantity_prices is not None:
         changes["quantity_prices"] = [each.step() for each in body.quantity_prices]
+    if body.sale is not None:
+        changes["sale"] = body.sale.sale()
     if body.attributes:
         changes["attribute_changes"] = changes.pop("attributes")
     product = await products.update_variant(

@@ -30,6 +30,9 @@ function followChoices(form, variants) {
     const common = (name) =>
       new Set(found.map((each) => each[name])).size === 1 ? found[0][name] : null;
     $("price").textContent = common("price") ?? anyPrice;
+    for (const note of form.querySelectorAll("[data-sale]")) {
+      note.hidden = note.dataset.sale !== String(common("sale") ?? "any");
+    }
     $("add").disabled = !found.some((each) => each.available);
     $("add").textContent = $("add").dataset[$("add").disabled ? "soldOut" : "add"];
     for (const list of form.querySelectorAll("[data-steps]")) {
