@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.value_objects.payments import CodRule
 from commerce_agent.domain.value_objects.pricing import StaffShippingFee
 from shared.kernel.clock import utc_now
+from tests.support import rows
 from tests.support.commerce.payments.methods import HOME
 from tests.support.commerce.payments.receipts import fresh, idr, transfer
 from tests.support.commerce.payments.settings import offer_every_method
@@ -38,9 +39,8 @@ class Boutique:
             for sku, count in units.items()
         ]
         fee = StaffShippingFee(amount=SHIPPING, reason="JNE", actor="Dewi")
-        new = NewOrder(
-            customer_id=self.shop.customer_id, items=items, delivery=HOME, shipping_fee=fee, **more
-        )
+        more = {"shipping_fee": fee} | more
+        new = NewOrder(customer_id=self.shop.customer_id, items=items, delivery=HOME, **more)
         return await StaffOrderService(self.shop.orders.uow).place(self.tenant, new, actor="Dewi")
 
     async def shipped(self, units, **more):
@@ -96,3 +96,22 @@ async def boutique(shop):
     ]
     added = await ProductService(shop.orders.uow, utc_now).create_many(shop.tenant_id, drafts)
     return Boutique(shop, added.created)
+
+
+@pytest.fixture
+async def said(shop):
+    """Give the customer a chat. Returns a function that reads what was sent since its last call."""
+    channel, seen = await rows.a_channel(shop.db, shop.tenant_id), []
+    await rows.a_conversation(shop.db, shop.tenant_id, channel, shop.customer_id)
+
+    async def read():
+        for claim in await shop.due():
+            if claim.kind == "order.notice":
+                await shop.handlers[claim.kind](claim)
+        known = len(seen)
+        seen[:] = [
+            row["body"] for row in await shop.db.fetch("SELECT body FROM sends ORDER BY seq")
+        ]
+        return seen[known:]
+
+    return read

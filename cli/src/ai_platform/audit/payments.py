@@ -8,10 +8,11 @@ WRITTEN_OFF = """(SELECT coalesce(sum(w.amount), 0)
                   FROM jsonb_to_recordset(o.write_offs) AS w (amount bigint))"""
 """The part of the order ``o`` that was waived or kept by a collector."""
 _EXCHANGED = """(SELECT coalesce(sum(s.net + s.service + s.tax), 0)
-    FROM jsonb_to_recordset(o.refunds -> 'done') AS r (shares jsonb, is_exchange boolean),
+    FROM jsonb_to_recordset(o.refunds -> 'done')
+         AS r (shares jsonb, is_exchange boolean, is_credit boolean),
          jsonb_to_recordset(r.shares) AS s (net bigint, service bigint, tax bigint)
-    WHERE r.is_exchange)"""
-"""The money that moved from the order ``o`` to its replacements."""
+    WHERE r.is_exchange OR r.is_credit)"""
+"""What returns took off the order ``o`` without a refund: for replacements, or off its debt."""
 
 RULES = (
     Rule(

@@ -39,7 +39,8 @@ RULES = (
             WITH returned AS (
                 SELECT r.tenant_id, r.order_id, l.variant_id, sum(l.quantity) AS units
                 FROM returns r, {_LINES}
-                WHERE r.tenant_id = ANY(:tenants) AND r.status NOT IN ('refused', 'cancelled')
+                WHERE r.tenant_id = ANY(:tenants)
+                  AND (r.status NOT IN ('refused', 'cancelled') OR r.received_at IS NOT NULL)
                 GROUP BY 1, 2, 3
             )
             SELECT tenant_id, ARRAY['order:' || order_id, 'variant:' || variant_id] AS ids,

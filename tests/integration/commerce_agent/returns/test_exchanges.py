@@ -11,7 +11,6 @@ from commerce_agent.domain.entities.order_return import (
     IllegalReturnTransition,
     NotReturnable,
     ReturnAmounts,
-    ReturnUnpaid,
 )
 from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
@@ -193,11 +192,8 @@ async def test_a_cod_parcel_is_exchanged_once_the_courier_has_paid(boutique, sho
     order = await boutique.placed({"M": 1}, payment_method=PaymentMethod.COD)
     await shop.orders.ship(shop.tenant_id, order.id)
     received = await boutique.received(order, boutique.item("M", "L"))
-    assert received.amounts == ReturnAmounts(credit=189_000, price=189_000)
+    assert received.amounts == ReturnAmounts(credit=189_000, price=189_000, deducted=189_000)
 
-    for step in ("replace", "refund"):
-        with pytest.raises(ReturnUnpaid):
-            await boutique.do(step, received)
     await transfer(shop, order, order.total.amount)
     done = await boutique.do("replace", received)
 

@@ -28,25 +28,6 @@ from tests.support import rows
 from tests.support.commerce.payments.receipts import transfer
 
 
-@pytest.fixture
-async def said(shop):
-    """Give the customer a chat. Returns a function that reads what was sent since its last call."""
-    channel, seen = await rows.a_channel(shop.db, shop.tenant_id), []
-    await rows.a_conversation(shop.db, shop.tenant_id, channel, shop.customer_id)
-
-    async def read():
-        for claim in await shop.due():
-            if claim.kind == "order.notice":
-                await shop.handlers[claim.kind](claim)
-        known = len(seen)
-        seen[:] = [
-            row["body"] for row in await shop.db.fetch("SELECT body FROM sends ORDER BY seq")
-        ]
-        return seen[known:]
-
-    return read
-
-
 async def test_the_customer_hears_of_each_step_once_and_of_no_payment(boutique, said):
     order = await boutique.shipped({"M": 1})
     await said()

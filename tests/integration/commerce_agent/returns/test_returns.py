@@ -32,7 +32,7 @@ async def test_a_return_restocks_what_can_be_sold_and_refunds_at_the_provider(bo
     await boutique.do("approve", asked)
     await boutique.do("receive", asked, written_off={order.lines[0].id: 1})
     with pytest.raises(IllegalReturnTransition):
-        await boutique.do("cancel", asked)
+        await boutique.do("refuse", asked)
 
     await boutique.do("refund", asked)
     assert await boutique.returns.returnable(shop.tenant_id, order.id) == {order.lines[0].id: 1}

@@ -180,3 +180,15 @@ async def test_only_owners_and_admins_set_the_policy(http, dresses, owner, agent
     assert 'value="7"' in await opened_dialogs(http, page, owner)
     await http.post(page, data=policy | {"days": ""}, headers=owner)
     assert await dresses.must("GET", "/returns/policy") == {"text": HOSTILE, "days": None}
+
+
+async def test_any_member_closes_a_received_return_from_its_menu(http, dresses, agent):
+    url = page_of(await dresses.received(await dresses.shipped(M=1), "M"))
+    assert "Tutup retur" in await opened_dialogs(http, url, agent)
+
+    closed = await http.post(f"{url}/close", data={"reason": "<b>Hilang</b>"}, headers=agent)
+
+    assert closed.is_success
+    page = await text_of(http, url, agent)
+    assert "Closed" in page
+    assert "&lt;b&gt;Hilang" in page

@@ -1,6 +1,8 @@
 """Returns over REST, and their reports."""
 
 from tests.support.gateway.app import a_key, a_member, is_problem
+from tests.support.gateway.console import text_of
+from tests.support.gateway.returns import idr
 
 
 async def test_a_dearer_exchange_is_quoted_approved_received_and_replaced(dresses):
@@ -120,3 +122,43 @@ async def test_reports_keep_a_retired_product_and_leave_out_test_orders(dresses,
     report = await dresses.must("GET", "/reports/returned-variants")
 
     assert [(row["variant"], row["units"]) for row in report["data"]] == [("L", 1)]
+
+
+async def test_three_of_ten_units_sent_on_credit_come_back(dresses, http, owner):
+    variant = {"sku": "KAOS", "name": "M", "price": idr(100_000), "stock": 10}
+    dresses.product = await dresses.must(
+        "POST", "/products", {"name": "Kaos", "variants": [variant]}
+    )
+    order = await dresses.placed(M=10)
+    url, rest = f"/orders/{order['id']}", idr(order["total"]["amount"] - 300_000)
+    await dresses.must("POST", f"{url}/collect-later", {})
+    await dresses.must("POST", f"{url}/ship", {})
+
+    received = await dresses.received(order, "M", quantity=3)
+
+    assert (await dresses.must("GET", url))["amount_due"] == rest
+    for page in (f"/console{url}", f"/console{url}/receipt", f"/console/returns/{received['id']}"):
+        assert "Taken off the bill" in await text_of(http, page, owner)
+    dialog = await text_of(http, f"/console/returns/{received['id']}/refund", owner)
+    assert "No money is paid out" in dialog
+    await dresses.must("POST", f"{url}/record-payment", {"method": "cash", "amount": rest})
+    amounts = (await dresses.step(received, "refund"))["amounts"]
+    assert (amounts["deducted"], amounts["surplus"]) == (300_000, 0)
+    [entry] = (await dresses.must("GET", url))["refunds"]["done"]
+    assert (entry["amount"], entry["is_credit"]) == (300_000, True)
+
+
+async def test_a_received_return_is_closed_once_without_money(dresses):
+    order = await dresses.shipped(M=1)
+    asked = await dresses.request(order, "M", "L")
+    url = f"/returns/{asked['id']}/close"
+    is_problem(await dresses.ask("POST", url), 409, "illegal_return_transition")
+    for step in ("approve", "receive"):
+        await dresses.step(asked, step)
+
+    closed = await dresses.step(asked, "close", reason="Sudah dikirim ulang")
+
+    assert (closed["status"], closed["close_reason"]) == ("cancelled", "Sudah dikirim ulang")
+    assert [await dresses.stock(size) for size in "ML"] == [(3, 0), (3, 0)]
+    assert (await dresses.must("GET", f"/orders/{order['id']}"))["refunds"]["done"] == []
+    is_problem(await dresses.ask("POST", url), 409, "illegal_return_transition")

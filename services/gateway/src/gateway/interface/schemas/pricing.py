@@ -108,6 +108,9 @@ class RefundResponse(ResponseBody):
     shares: list[ShareResponse]
     at: datetime
     is_exchange: bool = Field(default=False, description="The money paid a replacement instead.")
+    is_credit: bool = Field(
+        default=False, description="A return lowered what was due, and no money moved."
+    )
 
 
 class RefundsResponse(ResponseBody):

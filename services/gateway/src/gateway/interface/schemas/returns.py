@@ -54,6 +54,10 @@ class ReturnEnding(RequestBody):
     answer: Answer = ""
 
 
+class ReturnClosing(RequestBody):
+    reason: str = Field(default="", max_length=limits.RETURN_NOTE, description="For staff only.")
+
+
 class ReturnArrival(RequestBody):
     written_off: dict[ids.LineId, Annotated[int, Field(strict=True)]] = Field(
         default={}, description="By line: the units that cannot be sold again."
@@ -99,7 +103,10 @@ class ReturnLineResponse(ResponseBody):
 class ReturnAmountsResponse(ResponseBody):
     """Amounts in minor units of the order's currency."""
 
-    credit: int = Field(description="The amount that the customer paid for the returned units.")
+    credit: int = Field(description="What the customer paid, or still owes, for the units.")
+    deducted: int = Field(
+        default=0, description="The part of `credit` that lowers what is due on the order."
+    )
     price: int = Field(description="The replacement's total, with `shipping_fee`.")
     shipping_fee: int
     due: int = Field(description="The customer pays this.")
@@ -114,6 +121,7 @@ class ReturnResponse(ResponseBody):
     lines: list[ReturnLineResponse]
     photo_ids: list[ids.MessageId]
     answer: str
+    close_reason: str = ""
     amounts: ReturnAmountsResponse | None = Field(description="Null until it is approved.")
     replacement_id: ids.OrderId | None
     requested_by: str

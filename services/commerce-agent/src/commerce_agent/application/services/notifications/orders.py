@@ -220,7 +220,7 @@ def _amount(
     if not claim.payload:
         is_exchange = occasion in _PAID and order.adjustments.exchange_of
         credit = order.adjustments.carried if is_exchange else 0
-        unpaid = order.written_off_as(WriteOffKind.WAIVED) + credit
+        unpaid = order.written_off_as(WriteOffKind.WAIVED) + order.refunds.amount_credited + credit
         return Money(order.total.amount - unpaid, order.currency)
     amount = claim.payload["amount"]
     if occasion in (NotificationKind.UNMATCHED, NotificationKind.CORRECTED):  # it may be gone since
@@ -242,7 +242,7 @@ def _is_still_true(
     if occasion is NotificationKind.PART_PAID:
         return order.is_part_paid  # the receipt of a paid order lists its parts
     if occasion is NotificationKind.REST_DUE:
-        is_owed = order.is_on_credit and order.called_off is None
+        is_owed = order.is_on_credit and order.called_off is None and order.amount_due.amount > 0
         return is_owed and not is_being_confirmed(order, payments)
     if occasion is NotificationKind.PAYMENT_REVERSED:
         return not order.status.is_paid

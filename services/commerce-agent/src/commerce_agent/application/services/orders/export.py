@@ -44,6 +44,7 @@ COLUMNS: Final = (
     "paid_at", "amount_paid", "amount_due", "due_at", "waived", "collection_fee", "unapplied",
     "refunded_at",
     *(f"booked_{name}" for name in _BOOKED), "booked_orders_paid", "booked_net_tax",
+    "return_credit",
 )  # fmt: skip
 
 
@@ -191,7 +192,10 @@ def _charge_cells(order: Order) -> Mapping[str, Value]:
         "rounding": sum_of(added, ChargeKind.ROUNDING),
         "included_service": sum_of(included, ChargeKind.SERVICE),
         "included_tax": sum_of(included, ChargeKind.TAX),
-        "refunded_tax": sum(each.tax for each in order.refunds.done if not each.is_exchange),
+        "refunded_tax": sum(
+            each.tax for each in order.refunds.done if not (each.is_exchange or each.is_credit)
+        ),
+        "return_credit": order.refunds.amount_credited,
     }
     given = order.adjustments.discount
     return {

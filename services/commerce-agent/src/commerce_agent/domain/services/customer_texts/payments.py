@@ -36,6 +36,7 @@ _TEXTS: Final = {
         "corrected": "Pembayaran pesanan *{number}* keliru kami catat, dan catatan itu sudah kami "
         "koreksi. Kalau sudah membayar, kabari kami di sini ya.",
         "waived": "• {amount} – tidak perlu dibayar",
+        "credited": "• {amount} – barang diretur",
         "spare": "Ada *{amount}* yang tidak terpakai untuk pesanan ini. Tim kami akan mengurusnya.",
         "due": "Pengembalian dana *{amount}* sedang diproses.",
         "returned": "Dana *{amount}* sudah kami kembalikan.",
@@ -57,6 +58,7 @@ _TEXTS: Final = {
         "corrected": "We recorded a payment of order *{number}* by mistake, and have corrected "
         "that. If you have paid, please tell us here.",
         "waived": "• {amount} – waived",
+        "credited": "• {amount} – items returned",
         "spare": "We have *{amount}* that this order does not need. Our team will see to it.",
         "due": "A refund of *{amount}* is on its way.",
         "returned": "We have refunded *{amount}*.",
@@ -210,8 +212,11 @@ def receipt_of(
         (_method_name(order, each, language), _local_time(each.paid_at or each.status_at, timezone))
         for each in parts
     ]
-    waived = Money(order.written_off_as(WriteOffKind.WAIVED), order.currency)
-    if len(parts) <= 1 and not waived.amount:  # a free order has no payment
+    unpaid = {
+        "credited": order.refunds.amount_credited,
+        "waived": order.written_off_as(WriteOffKind.WAIVED),
+    }
+    if len(parts) <= 1 and not any(unpaid.values()):  # a free order has no payment
         method, paid_at = rows[0] if rows else ("", _local_time(order.confirmed_at, timezone))
         return receipt_text(order, language, method=method, paid_at=paid_at)
     fee = order.written_off_as(WriteOffKind.COLLECTION_FEE)  # paid with the last part
@@ -220,9 +225,12 @@ def receipt_of(
         f"• {format_money(Money(amount, order.currency), language)} – {', '.join(row)}"
         for amount, row in zip(amounts, rows, strict=True)
     ]
-    if waived.amount:
-        words = _TEXTS.get(language, _TEXTS["id"])
-        lines.append(words["waived"].format(amount=format_money(waived, language)))
+    words = _TEXTS.get(language, _TEXTS["id"])
+    lines += [
+        words[name].format(amount=format_money(Money(amount, order.currency), language))
+        for name, amount in unpaid.items()
+        if amount
+    ]
     head = receipt_text(order, language, method="", paid_at="").rstrip()
     return "\n".join((head, *lines))
 

@@ -11,8 +11,7 @@ from commerce_agent.application.queries.product_queries import ProductRow, for_s
 from commerce_agent.application.services.payments.refunds import split_refund
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.domain.entities.order import MAX_LINES
-from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStatus
-from commerce_agent.domain.services.returns import credit_shares
+from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, ReturnId, VariantId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
@@ -166,6 +165,18 @@ async def cancel(
     return done(_("The return is cancelled."))
 
 
+@router.post("/{return_id:uuid}/close")
+async def close(
+    view: CurrentView,
+    return_id: ReturnId,
+    returns: Service[ReturnService],
+    reason: Annotated[str, Form()] = "",
+) -> Response:
+    with errors_on("reason", BadText):
+        await returns.close(view.tenant_id, return_id, actor=view.caller.name, reason=reason)
+    return done(_("The return is closed."))
+
+
 @router.post("/{return_id:uuid}/receive")
 async def receive(
     view: CurrentView,
@@ -189,12 +200,12 @@ async def replace(
 
 
 @router.get("/{return_id:uuid}/refund")
-async def refund_dialog(view: CurrentView, return_id: ReturnId) -> Response:
+async def refund_dialog(
+    view: CurrentView, return_id: ReturnId, returns: Service[ReturnService]
+) -> Response:
     view.caller.require_right(Right.REFUND)
     values = await _load(view, return_id)
-    order, found = values["order"], values["order_return"]
-    found.require_next(ReturnStatus.COMPLETED)
-    shares = credit_shares(order, found.lines)
+    order, shares = values["order"], await returns.refund_shares(view.tenant_id, return_id)
     paying = [each for each in await receipts_of(view, order.id) if order.id in each.applied]
     parts = split_refund(order, paying, sum(each.amount for each in shares))
     return view.fragment("console/returns/refund.html", shares=shares, parts=parts, **values)
@@ -214,7 +225,7 @@ async def refund(
 
 @router.get("/{return_id:uuid}/{step}")
 async def step_dialog(
-    view: CurrentView, return_id: ReturnId, step: Literal["refuse", "cancel", "receive"]
+    view: CurrentView, return_id: ReturnId, step: Literal["refuse", "cancel", "close", "receive"]
 ) -> Response:
     return view.fragment(f"console/returns/{step}.html", **await _load(view, return_id))
 

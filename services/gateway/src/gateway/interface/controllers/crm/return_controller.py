@@ -29,6 +29,7 @@ from gateway.interface.schemas.returns import (
     ReturnAmountsResponse,
     ReturnApproval,
     ReturnArrival,
+    ReturnClosing,
     ReturnCreate,
     ReturnEnding,
     ReturnPolicyBody,
@@ -176,8 +177,24 @@ async def refuse_return(
 async def cancel_return(
     return_id: ReturnId, body: ReturnEnding, tenant: Writer, caller: CurrentCaller, returns: Returns
 ) -> Return:
-    """Cancel a return whose parcel has not arrived, and release the stock that it reserved."""
+    """Cancel a return and release the stock that it reserved. A received one ends as by `close`."""
     return await returns.cancel(tenant, return_id, actor=caller.name, answer=body.answer)
+
+
+@router.post("/{return_id}/close", response_model=ReturnResponse, responses=errors(409))
+async def close_return(
+    return_id: ReturnId,
+    tenant: Writer,
+    caller: CurrentCaller,
+    returns: Returns,
+    body: ReturnClosing | None = None,
+) -> Return:
+    """End a received return without a refund or a replacement. It becomes `cancelled`.
+
+    The stock stays as it was received. An unpaid order asks for the returned units again.
+    """
+    reason = body.reason if body else ""
+    return await returns.close(tenant, return_id, actor=caller.name, reason=reason)
 
 
 @router.post("/{return_id}/receive", response_model=ReturnResponse, responses=errors(409))
@@ -188,7 +205,10 @@ async def receive_return(
     caller: CurrentCaller,
     returns: Returns,
 ) -> Return:
-    """Record the parcel's arrival, and restock the units that are not written off."""
+    """Record the parcel's arrival, and restock the units that are not written off.
+
+    Unless it is an exchange, the units' value is taken off what an unpaid order still asks.
+    """
     return await returns.receive(tenant, return_id, actor=caller.name, **body.model_dump())
 
 
@@ -198,7 +218,8 @@ async def replace_return(
 ) -> Return:
     """Place the replacement of a received exchange, as an order that its credit pays.
 
-    A surplus becomes unapplied money. Returns 409 `return_unpaid` if the original is not paid.
+    A surplus becomes unapplied money. What was still due for the returned units is dropped, and
+    the replacement is due instead.
     """
     return await returns.replace(tenant, return_id, actor=caller.name)
 
@@ -207,10 +228,11 @@ async def replace_return(
 async def refund_return(
     return_id: ReturnId, body: ReturnRefund, tenant: Writer, caller: CurrentCaller, returns: Returns
 ) -> Return:
-    """Refund what was paid for a received return's units, also in place of an exchange.
+    """Settle a received return, also in place of an exchange.
 
-    A provider is asked in the background. Returns 409 `return_unpaid` if the order is not paid, and
-    403 `right_missing` to an agent if the shop does not let agents refund.
+    `amounts.deducted` lowers what is due on the order, and only `amounts.surplus` is refunded. A
+    provider is asked in the background. Returns 403 `right_missing` to an agent if the shop does
+    not let agents refund.
     """
     caller.require_right(Right.REFUND)
     return await returns.refund(tenant, return_id, actor=caller.name, by_hand=body.by_hand)

@@ -1,0 +1,267 @@
+"""Returns on orders that are not paid in full, and the endings of every return."""
+
+import pytest
+
+from commerce_agent.application.ports.payments.gateway import TransactionState
+from commerce_agent.application.services.orders.cash_orders import CashOrderService
+from commerce_agent.application.services.orders.deposits import DepositService
+from commerce_agent.application.services.payments.refunds import RefundRequest, refund_order
+from commerce_agent.domain.entities.order_return import ReturnAmounts, ReturnUnderWay
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.pricing import (
+    Discount,
+    RefundItems,
+    StaffDiscount,
+    StaffShippingFee,
+)
+from tests.support.commerce.payments.receipts import fresh, idr, transfer, unsolved
+from tests.support.commerce.payments.shop import reverse, service
+
+DRESS, SHIPPING, COD_FEE = 189_000, 12_000, 2_000
+FREE_SHIPPING = StaffShippingFee(amount=0, reason="Promo", actor="Dewi")
+
+
+async def on_credit(boutique, units, *, paid=0, **more):
+    shop, order = boutique.shop, await boutique.placed(units, **more)
+    if paid:
+        await transfer(shop, order, paid, allow_partial=True)
+    await DepositService(shop.orders.uow).collect_later(shop.tenant_id, order.id, actor="Dewi")
+    return await shop.orders.ship(shop.tenant_id, order.id)
+
+
+async def by_cod(boutique, units, **more):
+    order = await boutique.placed(units, payment_method=PaymentMethod.COD, **more)
+    return await boutique.shop.orders.ship(boutique.tenant, order.id)
+
+
+async def standing(shop, order):
+    order = await fresh(shop, order)
+    return order.status, order.amount_due.amount
+
+
+async def refunded(shop):
+    return -(await shop.money()).get("refunded", 0)
+
+
+async def take_back(shop, order):
+    cash = CashOrderService(shop.orders.uow, service(shop))
+    await cash.take_back(shop.tenant_id, order.id, actor="Dewi")
+
+
+async def cancel(shop, order):
+    await shop.orders.cancel(shop.tenant_id, order.id, actor="Dewi")
+
+
+async def waive(shop, order):
+    await service(shop).waive(shop.tenant_id, order.id, reason="Retur", actor="Dewi")
+
+
+@pytest.mark.parametrize("steps", [("pay", "refund"), ("refund", "pay")])
+async def test_a_return_lowers_the_debt_on_arrival_and_pays_nothing_out(
+    boutique, shop, said, steps
+):
+    order, rest = await on_credit(boutique, {"M": 5}), 2 * DRESS + SHIPPING
+    received = await boutique.received(order, boutique.item("M", quantity=3))
+
+    assert await standing(shop, order) == ("confirmed", rest)
+    assert await boutique.returns.returnable(shop.tenant_id, order.id) == {order.lines[0].id: 2}
+    assert any(f"Sisa tagihan pesanan *{order.number}*: *Rp390.000*" in e for e in await said())
+    for step in steps:
+        await (transfer(shop, order, rest) if step == "pay" else boutique.do(step, received))
+
+    assert (await standing(shop, order), await refunded(shop)) == (("shipped", 0), 0)
+    amounts = await boutique.returns.quote(shop.tenant_id, received.id)
+    assert amounts == ReturnAmounts(credit=3 * DRESS, deducted=3 * DRESS)
+    [thanks] = await said()
+    assert "*Rp390.000*" in thanks
+    assert "Rp567.000 – barang diretur" in thanks
+
+
+async def test_only_what_exceeds_the_debt_is_refunded(boutique, shop):
+    order = await on_credit(boutique, {"M": 4}, paid=500_000)
+    first, second = [await boutique.received(order, boutique.item("M", quantity=n)) for n in (2, 1)]
+    assert await standing(shop, order) == ("confirmed", 0)
+
+    done = [(await boutique.do("refund", each)).amounts for each in (second, first)]
+
+    assert [(each.deducted, each.surplus) for each in done] == [(DRESS, 0), (79_000, 299_000)]
+    order = await fresh(shop, order)
+    assert (order.status, order.paid) == ("shipped", DRESS + SHIPPING)
+    assert [each.quantity for each in order.refunds.remaining(order.lines)] == [1]
+    assert (await refunded(shop), await unsolved(shop)) == (299_000, [])
+
+
+async def test_a_courier_still_remits_all_that_it_collected(boutique, shop):
+    order = await by_cod(boutique, {"M": 1})
+    received = await boutique.received(order, boutique.item("M"))
+    assert await standing(shop, order) == ("confirmed", SHIPPING + COD_FEE)
+
+    await transfer(shop, order, order.total.amount - COD_FEE, fee=idr(COD_FEE))
+    done = await boutique.do("refund", received)
+
+    assert (done.amounts, await refunded(shop)) == (ReturnAmounts(credit=DRESS), DRESS)
+
+
+async def test_a_link_for_the_old_amount_is_closed(boutique, shop):
+    order = await on_credit(boutique, {"M": 2})
+    link = await shop.payments.start(shop.tenant_id, order.id)
+
+    await boutique.received(order, boutique.item("M"))
+    await shop.checks.check(shop.tenant_id, link.id)
+
+    assert not (await shop.payment(link)).status.is_open
+    assert (await shop.payments.start(shop.tenant_id, order.id)).amount == idr(DRESS + SHIPPING)
+
+
+async def test_a_reversed_payment_asks_only_for_the_units_that_are_kept(boutique, shop):
+    order = await boutique.shipped({"M": 2})
+    await boutique.received(order, boutique.item("M"))
+
+    await reverse(shop, order)
+
+    assert await standing(shop, order) == ("confirmed", DRESS + SHIPPING)
+
+
+@pytest.mark.parametrize("send", [on_credit, by_cod])
+async def test_the_replacement_is_due_instead_on_the_same_terms(boutique, shop, send):
+    order = await send(boutique, {"M": 2})
+
+    original, replacement = await boutique.exchanged(order, boutique.item("M", "XXL"))
+
+    assert original.amount_due.amount == order.total.amount - DRESS
+    assert (replacement.amount_due.amount, replacement.adjustments.carried) == (199_000, 0)
+    assert replacement.collect_later == order.collect_later
+    assert replacement.payment_method == order.payment_method
+    await shop.orders.ship(shop.tenant_id, replacement.id)
+
+
+async def test_money_beyond_the_debt_moves_to_the_replacement(boutique):
+    order = await on_credit(boutique, {"M": 1}, paid=100_000)
+
+    original, replacement = await boutique.exchanged(order, boutique.item("M", "L"))
+
+    assert (original.status, original.paid) == ("shipped", SHIPPING)
+    assert (replacement.paid, replacement.amount_due.amount) == (88_000, 101_000)
+
+
+@pytest.mark.parametrize("step", [None, "refund", "close"])
+@pytest.mark.parametrize("end", [take_back, cancel, waive])
+async def test_a_whole_unpaid_parcel_ends_and_is_restocked_once(boutique, shop, step, end):
+    order = await by_cod(boutique, {"M": 2})
+    received = await boutique.received(order, boutique.item("M", quantity=2))
+    if step:
+        await boutique.do(step, received)
+
+    await end(shop, order)
+
+    assert await standing(shop, order) == ("cancelled", 0)
+    assert (await boutique.stock("M"), await unsolved(shop)) == ((5, 0), [])
+
+
+async def test_taking_back_the_rest_restocks_only_the_rest(boutique, shop):
+    order = await by_cod(boutique, {"M": 3})
+    asked = await boutique.do("approve", await boutique.request(order, boutique.item("M")))
+    with pytest.raises(ReturnUnderWay):
+        await take_back(shop, order)
+    await boutique.do("receive", asked, written_off={order.lines[0].id: 1})
+
+    await take_back(shop, order)
+
+    assert await boutique.stock("M") == (4, 0)
+
+
+async def test_an_order_with_neither_goods_nor_money_is_cancelled(boutique, shop):
+    order = await on_credit(boutique, {"M": 1}, shipping_fee=FREE_SHIPPING)
+
+    await boutique.do("refund", await boutique.received(order, boutique.item("M")))
+
+    assert (await standing(shop, order), await boutique.stock("M")) == (("cancelled", 0), (5, 0))
+
+
+async def test_a_sent_order_can_be_waived_without_thanks_for_a_payment(boutique, shop, said):
+    order = await on_credit(boutique, {"M": 1})
+    await said()
+
+    await waive(shop, order)
+
+    assert (await standing(shop, order), await said()) == (("shipped", 0), [])
+
+
+async def test_closing_restores_the_debt_and_says_so(boutique, shop, said):
+    order = await on_credit(boutique, {"M": 1})
+    received = await boutique.received(order, boutique.item("M"))
+    await said()
+
+    await boutique.do("close", received, reason="Sudah dikirim ulang")
+
+    assert await standing(shop, order) == ("confirmed", DRESS + SHIPPING)
+    assert await said() == [
+        f"Retur untuk pesanan *{order.number}* sudah kami tutup.\n"
+        f"Sisa tagihan pesanan *{order.number}*: *Rp201.000*"
+    ]
+
+
+async def test_the_units_of_a_closed_return_are_not_restocked_again(boutique, shop):
+    order = await boutique.shipped({"M": 1})
+    await boutique.do("close", await boutique.received(order, boutique.item("M")))
+    items = RefundItems(lines={order.lines[0].id: 1})
+
+    assert await boutique.returns.returnable(shop.tenant_id, order.id) == {}
+    async with shop.orders.uow(shop.tenant_id) as uow:
+        request = RefundRequest(actor="Dewi", items=items, restock=True)
+        with pytest.raises(ReturnUnderWay):
+            await refund_order(uow, await uow.orders.get(order.id), request)
+
+
+async def in_state(boutique, state):
+    """Ship a dress, and return its order and what then happens to the order's money."""
+    shop = boutique.shop
+    if state in ("on credit", "part-paid"):
+        return await on_credit(boutique, {"M": 1}, paid=50_000 * (state == "part-paid")), None
+    if state == "cod":
+        return await by_cod(boutique, {"M": 1}), None
+    if state == "free":
+        gift = StaffDiscount(discount=Discount(amount_off=DRESS), reason="Hadiah", actor="A")
+        return await on_credit(boutique, {"M": 1}, discount=gift), None
+    if state in ("paid", "reversed"):
+        order = await boutique.shipped({"M": 1})
+        return order, (lambda: reverse(shop, order)) if state == "reversed" else None
+    order = await boutique.placed({"M": 1})
+    link = await shop.payments.start(shop.tenant_id, order.id)
+    shop.provider.pay(link.reference)
+    await shop.checks.check(shop.tenant_id, link.id)
+
+    async def provider_reports():
+        shop.provider.say(link.reference, TransactionState(state))
+        await shop.checks.check(shop.tenant_id, link.id)
+
+    return await shop.orders.ship(shop.tenant_id, order.id), provider_reports
+
+
+@pytest.mark.parametrize(
+    "state", ["paid", "on credit", "part-paid", "cod", "free", "reversed", "refunded", "disputed"]
+)
+async def test_every_return_can_be_ended_in_every_state(boutique, shop, state):
+    await shop.db.execute("UPDATE tenants SET selling = selling || '{\"most_holds\": 20}'")
+    paths = (
+        ["refuse"],
+        ["approve", "cancel"],
+        ["approve", "receive", "cancel"],
+        ["approve", "receive", "close"],
+        ["approve", "receive", "refund"],
+    )
+    for *steps, ending in paths:
+        order, meanwhile = await in_state(boutique, state)
+        found = await boutique.request(order, boutique.item("M", "L"))
+        for step in steps:
+            await boutique.do(step, found)
+        if meanwhile:
+            await meanwhile()
+        money = await shop.money()
+
+        ended = await boutique.do(ending, found, **{"by_hand": True} if ending == "refund" else {})
+
+        assert not ended.status.is_open
+        assert await boutique.stock("L") == (5, 0)
+        assert str(found.id) not in await unsolved(shop)
+        assert ending == "refund" or await shop.money() == money
