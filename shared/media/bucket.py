@@ -1,5 +1,6 @@
 """File storage in an S3-compatible bucket."""
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import timedelta
@@ -19,6 +20,11 @@ _CONNECT_TIMEOUT = timedelta(seconds=5)
 _REQUEST_TIMEOUT = timedelta(seconds=30)
 _MAX_RETRIES = 2
 """For S3's documented transient errors. Every request here can safely be repeated."""
+_MAX_KEY_BYTES = 1024
+_MAX_NAME_BYTES = 255
+"""Servers that keep objects as files refuse a longer part of a key, not all with a clear error."""
+_BAD_KEY = r"<Code>\w*(KeyTooLong|InvalidObjectName|InvalidResourceName|InvalidURI)"
+"""The error codes with which S3 and MinIO refuse a key."""
 
 
 class BucketUnavailable(Unavailable):
@@ -68,6 +74,10 @@ class MediaBucket:
                 if "NoSuchBucket" in str(error):
                     raise
                 return None
+            except BaseError as error:
+                if re.search(_BAD_KEY, str(error)):
+                    return None
+                raise
 
     async def remove(self, path: str) -> None:
         if not _is_key(path):
@@ -96,7 +106,13 @@ def _config(settings: BucketSettings) -> "S3Config":
 
 
 def _is_key(path: str) -> bool:
-    return path.isprintable() and not {"", ".", ".."} & set(path.split("/"))
+    names = path.split("/")
+    return (
+        path.isprintable()
+        and not {"", ".", ".."} & set(names)
+        and len(path.encode()) <= _MAX_KEY_BYTES
+        and all(len(name.encode()) <= _MAX_NAME_BYTES for name in names)
+    )
 
 
 @contextmanager

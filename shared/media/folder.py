@@ -1,14 +1,17 @@
 """File storage by relative path, such as ``0192…/3fa8….jpg``, and its folder implementation."""
 
 import asyncio
+import errno
 import os
 import posixpath
 from contextlib import suppress
 from pathlib import Path
 from tempfile import NamedTemporaryFile
-from typing import Protocol
+from typing import Final, Protocol
 
 from shared.kernel.errors import Unavailable
+
+_BAD_NAME: Final = (errno.ENAMETOOLONG, errno.EINVAL, errno.EILSEQ)
 
 
 class NoMediaFolder(Unavailable):
@@ -32,7 +35,7 @@ class MediaStore(Protocol):
         ...
 
     async def find(self, path: str) -> bytes | None:
-        """Return a file's content, or ``None`` if it is missing or outside the store.
+        """Return a file's content, or ``None`` if it is missing or its path is not allowed.
 
         Raises:
             Unavailable: the store cannot be reached.
@@ -93,9 +96,18 @@ class MediaFolder:
         return {posixpath.join(under, path): size for path, size in sizes.items()}
 
     def _file(self, path: str) -> Path | None:
-        if self._folder is None or "\0" in path:
+        """Return where a file belongs; ``None`` outside the folder or if the name is refused."""
+        if self._folder is None:
             return None
-        file = (self._folder / path).resolve()
+        try:
+            file = (self._folder / path).resolve()
+        except (ValueError, RuntimeError):  # a NUL, an unencodable character or a loop of links
+            return None
+        try:
+            file.stat()
+        except OSError as error:
+            if error.errno in _BAD_NAME:
+                return None
         return file if file.is_relative_to(self._folder) else None
 
 

@@ -46,6 +46,9 @@ async def test_a_folder_and_a_bucket_behave_alike(in_bucket, bucket, tmp_path):
     assert await store.list_sizes("sho") == {}
     for other in ("shop/b.jpg", "shop", "", "../x", "/etc/passwd", "a\0", "shop/%63hats/a.jpg"):
         assert await store.find(other) is None
+    for refused in ("a" * 300, "é" * 200, "a/" * 505 + "b", "a/" * 3000 + "b", "chats/a.jpg/b"):
+        assert await store.find(f"shop/{refused}") is None
+    assert await store.find("shop/\ud800") is None
     for _ in range(2):
         await store.remove("shop/chats/a.jpg")
     assert await store.list_sizes() == {}

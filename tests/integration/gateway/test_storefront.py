@@ -181,3 +181,9 @@ async def test_a_sale_strikes_out_the_regular_price(api):
         assert "<s>Rp185.000</s>" in page
         assert "Promo sampai 31 Des 2099" in page
     assert re.findall(r'"sale": (\d)', page) == ["0", "1", "1", "1", "1", "1"]
+
+
+async def test_a_name_that_the_file_system_refuses_is_not_found(api):
+    for route in ("/shop/butik/images/small", "/media", "/static"):
+        for name in ("a" * 300, "é" * 200, "a/" * 2500 + "b"):
+            assert (await api.http.get(f"{route}/{name}.jpg")).status_code == 404
