@@ -54,7 +54,8 @@ def read_request(folder: Path) -> ParseRequest:
     request = orjson.loads((folder / _REQUEST).read_bytes())
     options = request["options"]
     options["number_format"] = options["number_format"] and NumberFormat(options["number_format"])
-    return ParseRequest(ListKind(request["kind"]), ImportOptions(**options), request["currency"])
+    request |= {"kind": ListKind(request["kind"]), "options": ImportOptions(**options)}
+    return ParseRequest(**request)
 
 
 @contextmanager

@@ -43,6 +43,8 @@ class ParseRequest:
     kind: ListKind
     options: ImportOptions
     currency: str = ""
+    max_rows: int | None = None
+    """A file far above this is not read to its end. It has no rows, and ``expected`` is higher."""
 
 
 def parse_mapping(pairs: Iterable[str]) -> dict[str, str]:

@@ -4,7 +4,7 @@ It touches no database. Its rows have the column names and plain values of our o
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from itertools import takewhile
+from itertools import islice, takewhile
 from typing import Final
 
 from commerce_agent.application.ports.imports.sheets import SheetRow, UnreadableFile
@@ -37,6 +37,8 @@ from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.errors import Detail
 
 _READERS: Final = {ListKind.CUSTOMERS: customer_rows, ListKind.TRACKING: tracking_rows}
+_RECORDS_PER_ROW: Final = 3
+"""Titles, totals and repeated headers are not rows, so a file may be longer than its limit."""
 
 
 def parse_tables(
@@ -54,6 +56,10 @@ def parse_tables(
     """
     _check_mapping(request)
     table, header = _pick_table(tables, request)
+    if request.max_rows is not None:
+        max_records = header.last_row + _RECORDS_PER_ROW * request.max_rows
+        if next(islice(table.records(), max_records, None), None):
+            return FileReport(expected=request.max_rows + 1)
     if above := list(takewhile(lambda record: record.number < header.row, table.records())):
         numbers = (record.number for record in above)
         warnings.add("rows_skipped", "not imported: text above the header", *numbers)

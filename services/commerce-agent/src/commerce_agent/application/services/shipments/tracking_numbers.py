@@ -95,7 +95,8 @@ class TrackingService:
         self, file: BinaryIO, options: ImportOptions
     ) -> tuple[list[TrackingRow], FileReport]:
         """Read a CSV file or a workbook. Raises `TooManyOrders`, and as `SheetFiles.parse`."""
-        async with self.files.parse(file, ParseRequest(ListKind.TRACKING, options)) as sheet:
+        request = ParseRequest(ListKind.TRACKING, options, max_rows=MAX_ORDERS)
+        async with self.files.parse(file, request) as sheet:
             if sheet.rows_expected > MAX_ORDERS:
                 raise TooManyOrders
             return [_imported(each) for each in sheet.rows()], sheet.report
