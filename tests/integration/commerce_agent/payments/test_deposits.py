@@ -7,13 +7,13 @@ import pytest
 
 from commerce_agent.application.services.orders.deposits import (
     BadDueDate,
-    CannotRequestRest,
     DepositService,
 )
 from commerce_agent.application.services.payments.checkout_page import payment_page
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.domain.entities.orders.errors import RestUnpaid
 from commerce_agent.domain.services.customer_texts.orders import order_text, recap_text
+from commerce_agent.domain.services.orders.guards import CannotRequestRest
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.orders.receivables import SqlReceivableQueries

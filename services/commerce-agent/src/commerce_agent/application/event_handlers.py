@@ -13,6 +13,7 @@ from commerce_agent.application import tasks
 from commerce_agent.application.services.conversations.order_follow_up import update_chat_states
 from commerce_agent.application.services.customers.customer_service import recount_orders
 from commerce_agent.application.services.follow_ups import planning
+from commerce_agent.application.services.orders.correction_requests import end_request
 from commerce_agent.application.services.shipments.booking import review_bookings
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.events.conversation_events import ConversationMoved
@@ -81,6 +82,9 @@ class Enqueue(Step[Callable[[Any], Task | None]]):
 
 
 EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
+    "customers' requests": ForEach({
+        OrderCancelled | OrderExpired | OrderRefunded | OrderReversed: end_request,
+    }),
     "follow-ups": ForEach({
         OrderLineSet: planning.plan_basket_reminder,
         OrderDelivered: planning.plan_order_rating,

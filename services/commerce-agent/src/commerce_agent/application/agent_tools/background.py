@@ -87,10 +87,15 @@ def _order(context: AgentContext, order: Order, returns: Sequence[Return]) -> di
         "proof": order.proof_at and "waiting for staff",
         "tracking": order.tracking,
         "note": order.note[:_MAX_NOTE_LENGTH],
-        "change_request": order.requested and _change_request(order.requested),
+        _request_key(order): order.requested and _change_request(order.requested),
         "returns": [_return(context, order, e) for e in returns if e.order_id == order.id],
     }
     return data | {key: value for key, value in more.items() if value}
+
+
+def _request_key(order: Order) -> str:
+    cancels = order.requested is not None and order.requested.request.cancels
+    return "cancellation_request" if cancels else "change_request"
 
 
 def _change_request(requested: RequestedCorrection) -> str:

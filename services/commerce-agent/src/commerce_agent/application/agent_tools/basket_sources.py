@@ -9,16 +9,19 @@ import orjson
 
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.agent_tools.customer_orders import (
+    CustomerOrders,
+    NoOrder,
+    customer_may,
+)
 from commerce_agent.application.agent_tools.free_text import is_harmless
 from commerce_agent.application.services.orders.items import FilledBasket, LeftOut
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.services.customer_texts.orders import left_out_text
-from commerce_agent.domain.services.orders.changes import is_changeable
-from commerce_agent.domain.services.orders.corrections import is_correctable
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.stages import Action
 from commerce_agent.domain.value_objects.replies import Block
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.cart import Cart
@@ -60,7 +63,8 @@ class BasketSources:
             target = _first(placed, prefer={OrderStatus.CONFIRMED})
         else:
             target = await self.customer_orders.find(context, order)
-        if is_correctable(target) and not is_changeable(target):
+        may = partial(customer_may, context, target)
+        if may(Action.REQUEST_CHANGE) and not may(Action.CHANGE):
             raise OrderNotChangeable("Only staff can change it now. Call request_order_change.")
         await self.orders.changes.start(
             context.tenant_id,

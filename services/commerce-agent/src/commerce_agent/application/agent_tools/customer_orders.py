@@ -7,7 +7,9 @@ from commerce_agent.application.agent_tools.handles import UnknownOrder
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.changes import is_change_void
+from commerce_agent.domain.services.orders.progress import OrderFacts, progress_of
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.stages import Action, Rights
 from shared.kernel.errors import NotFound
 
 _MAX_ORDERS = 5
@@ -16,6 +18,11 @@ _MAX_ORDERS = 5
 class NoOrder(NotFound):
     code = "no_order"
     message = "There is no such order to act on."
+
+
+def customer_may(context: AgentContext, order: Order, action: Action) -> bool:
+    """Check that the order's own state allows it. The service also checks payments and returns."""
+    return action in progress_of(order, Rights.CUSTOMER, OrderFacts(now=context.now)).actions
 
 
 @dataclass(frozen=True, slots=True)

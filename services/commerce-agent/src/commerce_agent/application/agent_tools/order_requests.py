@@ -1,6 +1,6 @@
-"""Agent tools that pass a request about a placed order to staff: a correction or a return.
+"""Agent tools that pass a request about a placed order to staff.
 
-Neither decides anything. A block acknowledges the request, so that no model has to word it.
+None decides anything. A block acknowledges the request, so that no model has to word it.
 """
 
 from collections.abc import Callable, Sequence
@@ -16,8 +16,17 @@ from commerce_agent.application.agent_tools.basket_lines import (
     find_variant,
     lines_of,
 )
-from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.agent_tools.context import (
+    AgentContext,
+    ToolOutcome,
+    as_result,
+    error_result,
+)
+from commerce_agent.application.agent_tools.customer_orders import (
+    CustomerOrders,
+    NoOrder,
+    customer_may,
+)
 from commerce_agent.application.agent_tools.destination import (
     DeliveryResolver,
     with_time,
@@ -33,14 +42,12 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import MAX_PHOTOS, Return
 from commerce_agent.domain.services.customer_texts import order_requests as texts
-from commerce_agent.domain.services.orders.changes import is_changeable
-from commerce_agent.domain.services.orders.corrections import is_correctable
-from commerce_agent.domain.services.returns import returnable
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.services.text.message_text import is_payment_proof
 from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.domain.value_objects.ids import MessageId
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.value_objects.orders.stages import Action
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, Block, TurnFacts
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
@@ -92,7 +99,7 @@ class OrderRequestTools:
         Raises `NoOrder`, `UnknownOrder`, `OrderUnclear`, `TimeUnclear`, `UnsafeFreeText`, and as
         `CorrectionRequests.request_correction`.
         """
-        target = await self._order(context, order, _needs_staff)
+        target = await self._order(context, order, partial(_needs_staff, context))
         timed = with_time(context, target.delivery, None, time, target.note, target.ready)
         if timed.is_time_unclear:
             raise TimeUnclear
@@ -102,7 +109,7 @@ class OrderRequestTools:
             scheduled_for=timed.delivery.scheduled_for if time and timed.delivery else None,
             note=timed.note,
             items=tuple([await self._change(context, target, each) for each in items]),
-            words=neutralize(context.said)[-limits.CUSTOMER_REQUEST :],
+            words=_words(context),
         )
         if address:
             request = await self._with_address(context, target, request, address)
@@ -239,13 +246,36 @@ class OrderRequestTools:
         return {v.id: (f"{e.name} {v.name}".strip(), v.in_stock) for e in rows for v in e.variants}
 
 
-def _needs_staff(order: Order) -> bool:
+async def request_cancellation(
+    uow: UnitOfWorkFactory, context: AgentContext, order: Order, code: str
+) -> None:
+    """Ask staff to cancel the order. The result is the error ``code``, as nothing is cancelled."""
+
+    def acknowledge(saved: Order) -> ToolOutcome:
+        text = texts.cancellation_requested_text(saved, context.language)
+        outcome = _acknowledged(context, saved, f"change {saved.number}", text)
+        advice = f"Not cancelled, but held. {_WAITING_NOTE} No hand-over is needed."
+        return replace(outcome, result=error_result(code, advice, block=outcome.blocks[0].mark))
+
+    request = CorrectionRequest(cancels=True, words=_words(context))
+    await CorrectionRequests(uow).request_correction(
+        context.tenant_id, order.id, request, effect=context.change(acknowledge)
+    )
+
+
+def _words(context: AgentContext) -> str:
+    return neutralize(context.said)[-limits.CUSTOMER_REQUEST :]
+
+
+def _needs_staff(context: AgentContext, order: Order) -> bool:
     """Check for an order that can be corrected, and that the customer cannot simply reopen."""
-    return is_correctable(order) and (order.paid > 0 or not is_changeable(order))
+    may = partial(customer_may, context, order)
+    return may(Action.REQUEST_CHANGE) and (order.paid > 0 or not may(Action.CHANGE))
 
 
 def _has_sent(context: AgentContext, items: Sequence[WantedReturn], order: Order) -> bool:
-    return bool(returnable(order, ())) and all(lines_of(context, order, e.product) for e in items)
+    may_return = customer_may(context, order, Action.REQUEST_RETURN)
+    return may_return and all(lines_of(context, order, e.product) for e in items)
 
 
 def _acknowledged(context: AgentContext, order: Order, name: str, text: str) -> ToolOutcome:

@@ -1,6 +1,7 @@
 """Agent tools for the customer's basket and orders."""
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -14,7 +15,11 @@ from commerce_agent.application.agent_tools.confirmation import (
     plain_yes_line,
 )
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, error_result
-from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
+from commerce_agent.application.agent_tools.customer_orders import (
+    CustomerOrders,
+    NoOrder,
+    customer_may,
+)
 from commerce_agent.application.agent_tools.delivery import DeliveryTools
 from commerce_agent.application.agent_tools.destination import (
     DeliveryResolver,
@@ -25,6 +30,7 @@ from commerce_agent.application.agent_tools.destination import (
     with_time,
 )
 from commerce_agent.application.agent_tools.free_text import validate_free_text
+from commerce_agent.application.agent_tools.order_requests import request_cancellation
 from commerce_agent.application.agent_tools.vouchers import VoucherTools
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.shop_agent import PendingRecap
@@ -45,6 +51,7 @@ from commerce_agent.domain.services.intents.order_confirmation import unknown_wo
 from commerce_agent.domain.services.intents.payment_words import resolve_method
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.stages import Action
 from shared.kernel.errors import Conflict
 
 
@@ -60,8 +67,8 @@ class CancellationNotRequested(Conflict):
 class OnlyStaffCancel(Conflict):
     code = "only_staff_cancel"
     message = (
-        "Not cancelled: staff are preparing this order or checking its payment, so only they can"
-        " cancel it. Call hand_over_to_human."
+        "Not cancelled: this order has left the shop, or staff are already ending it. Call"
+        " request_return or hand_over_to_human."
     )
 
 
@@ -254,25 +261,31 @@ class OrderTools:
         return None
 
     async def cancel_order(self, context: AgentContext, *, order: str | None = None) -> None:
-        """Cancel the basket or an unpaid order, if the customer asks for it or says yes to it.
+        """Cancel the basket or an order, if the customer asks for it or says yes to it.
+
+        An order that only staff can cancel gets a request, which holds its goods.
 
         Raises:
             NoOrder, UnknownOrder, IllegalOrderTransition: there is nothing to cancel.
             CancellationNotRequested: the customer has done neither.
-            OnlyStaffCancel: staff are working on the order.
+            OnlyStaffCancel, OrderNotCorrectable: the order has left the shop.
         """
-        target = await self.customer_orders.find(
-            context, order, OrderStatus.DRAFT, OrderStatus.CONFIRMED
-        )
+        target = await self._to_cancel(context, order)
         if not await self.consent.wants_cancelled(context, target):
             raise CancellationNotRequested
-        await self.orders.cancel(
-            context.tenant_id,
-            target.id,
-            actor=CUSTOMER,
-            check=_require_customer_may_cancel,
-            effect=context.change(partial(order_results.cancelled, context)),
-        )
+        try:
+            await self.orders.cancel(
+                context.tenant_id,
+                target.id,
+                actor=CUSTOMER,
+                check=partial(_require_customer_may_cancel, context),
+                effect=context.change(partial(order_results.cancelled, context)),
+            )
+        except OnlyStaffCancel as error:
+            target = await self.orders.get(context.tenant_id, target.id)
+            if not customer_may(context, target, Action.REQUEST_CANCELLATION):
+                raise
+            await request_cancellation(self.orders.uow, context, target, error.code)
 
     async def get_order_status(
         self, context: AgentContext, *, order: str | None = None
@@ -309,6 +322,18 @@ class OrderTools:
             return order_results.below_minimum(context, await self._draft(context), error)
         return None
 
+    async def _to_cancel(self, context: AgentContext, number: str | None) -> Order:
+        """Return the named order, the basket, or the latest order that can still be stopped."""
+        with suppress(NoOrder):
+            return await self.customer_orders.find(context, number, OrderStatus.DRAFT)
+        for each in await self.customer_orders.placed(context):
+            may = partial(customer_may, context, each)
+            if may(Action.CANCEL) or may(Action.REQUEST_CANCELLATION):
+                return each
+        return await self.customer_orders.find(
+            context, None, OrderStatus.CONFIRMED, OrderStatus.SHIPPED
+        )
+
     async def _draft(self, context: AgentContext) -> Order:
         return await self.customer_orders.find(context, None, OrderStatus.DRAFT)
 
@@ -324,8 +349,10 @@ class OrderTools:
         )
 
 
-def _require_customer_may_cancel(order: Order) -> None:
-    if order.proof_at or order.paid or order.unpaid_progress or order.is_free_and_in_shop:
+def _require_customer_may_cancel(context: AgentContext, order: Order) -> None:
+    """Raise `OnlyStaffCancel`. The service refuses an order that has ended."""
+    is_going_on = order.status.is_paid or order.status is OrderStatus.CONFIRMED
+    if is_going_on and not customer_may(context, order, Action.CANCEL):
         raise OnlyStaffCancel
 
 

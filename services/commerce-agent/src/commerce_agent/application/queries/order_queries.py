@@ -8,6 +8,7 @@ from typing import Any, Final, Protocol
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.orders.progress import OrderFacts
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -132,6 +133,12 @@ class OrderOverviews(Protocol):
 
     async def find_replacement(self, order: Order) -> Order | None:
         """Return the placed order that is a changed version of this one."""
+        ...
+
+    async def facts(
+        self, tenant_id: TenantId, found: Sequence[Order]
+    ) -> Mapping[OrderId, OrderFacts]:
+        """Return what `progress_of` needs to know about each of the orders."""
         ...
 
     async def latest_chat(

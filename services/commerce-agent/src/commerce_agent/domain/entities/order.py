@@ -97,14 +97,6 @@ class Order(Basket, Fulfilment):
         order._record(OrderStarted(**order._event_fields(at)))
         return order
 
-    @property
-    def waiting_request(self) -> CorrectionRequest | None:
-        """The correction that the customer has asked for, until staff decide."""
-        requested = self.requested
-        return (
-            requested.request if requested and requested.status is RequestStatus.WAITING else None
-        )
-
     def request_cancellation(
         self,
         *,
@@ -177,16 +169,25 @@ class Order(Basket, Fulfilment):
         return surplus - waived
 
     def request_correction(self, request: CorrectionRequest, *, at: datetime) -> None:
-        """Note the customer's request. It takes the place and the time of one that is waiting."""
+        """Note the customer's request. It takes the place of one that is waiting.
+
+        It also keeps that one's time, unless only one of them is a wish to cancel.
+        """
         if request != self.waiting_request:
-            since = self.requested.at if self.requested and self.waiting_request else at
+            is_same_kind = self.waiting_request and self.is_asked_to_cancel == request.cancels
+            since = self.requested.at if self.requested and is_same_kind else at
             self.requested = RequestedCorrection(request=request, at=since)
             self._record(
                 OrderCorrectionRequested(**self._event_fields(at), number=self.number or "")
             )
 
     def approve_request(self) -> None:
-        """Note that a correction answers the waiting request. Raises `NoRequestWaiting`."""
+        """Note that a correction answers the waiting request. It cannot answer a wish to cancel.
+
+        Raises `NoRequestWaiting`, `CorrectionWaiting`.
+        """
+        if self.is_asked_to_cancel:
+            self.require_no_request()
         self._decide_request(RequestStatus.APPROVED)
 
     def decline_request(self, reason: str, *, actor: str, at: datetime) -> None:
@@ -195,6 +196,10 @@ class Order(Basket, Fulfilment):
         self._record(
             OrderCorrectionDeclined(**self._event_fields(at), number=self.number or "", actor=actor)
         )
+
+    def drop_request(self) -> None:
+        """Forget the waiting request of an order that has ended."""
+        self.requested = None
 
     def _decide_request(self, status: RequestStatus, reason: str = "") -> None:
         if self.requested is None or self.waiting_request is None:

@@ -137,6 +137,11 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "Order %(number)s: the customer asks for a change",
         "Approve or decline it on the order's page before you send the order.",
     ),
+    "cancellation_requested": (
+        "Order %(number)s: the customer asks to cancel",
+        "Cancel or refund the order on its page, or decline the request. Until then it cannot be"
+        " sent.",
+    ),
     "rest_overdue": (
         "Order %(number)s: the rest is overdue",
         "Ask the customer again, or give them a new due date. If the goods are still with you, you"

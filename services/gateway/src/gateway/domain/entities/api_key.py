@@ -7,6 +7,7 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.orders.stages import Rights
 from commerce_agent.domain.value_objects.tenants.role import Right as Right
 from commerce_agent.domain.value_objects.tenants.role import Viewer
 from shared.kernel.errors import Detail, Forbidden, Invalid
@@ -174,6 +175,18 @@ class Caller:
         """Raise `ScopeMissing` unless the caller `may_collect`."""
         if not self.may_collect(right):
             self.require(Scope.PAYMENTS_RECORD)
+
+    @property
+    def order_rights(self) -> Rights:
+        """The scopes and rights that decide which actions an order offers to the caller."""
+        held = {
+            Rights.WRITE: self.may(Scope.ORDERS_WRITE),
+            Rights.RECORD_MONEY: self.may(Scope.PAYMENTS_RECORD),
+            Rights.TAKE_CASH: self.may_collect(Right.TAKE_CASH),
+            Rights.CHECK_PROOFS: self.may_collect(Right.CHECK_PROOFS),
+            Rights.REFUND: self.has_right(Right.REFUND),
+        }
+        return Rights(sum(each.value for each, is_held in held.items() if is_held))
 
     def belongs_to(self, tenant: str) -> bool:
         """Check whether a tenant id or slug from a URL is the caller's own tenant."""

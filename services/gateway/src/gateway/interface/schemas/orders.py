@@ -26,6 +26,7 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.selling import Recap, SellingRules
+from commerce_agent.domain.value_objects.orders.stages import Action, Stage
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.deposits import DepositRuleBody
@@ -332,6 +333,7 @@ class CorrectionRequestResponse(ResponseBody):
     items: list[ItemChangeResponse]
     note: str | None
     words: str
+    cancels: bool = Field(default=False, description="The customer wants the order cancelled.")
 
 
 class OrderResponse(ResponseBody):
@@ -339,6 +341,13 @@ class OrderResponse(ResponseBody):
     number: str | None = Field(description="The human-readable number, assigned on confirmation.")
     customer_id: CustomerId
     status: OrderStatus
+    stage: Stage | None = Field(
+        default=None, description="Where it stands, by its status, goods and money together."
+    )
+    next_step: Action | None = Field(
+        default=None, description="The one of `actions` that moves the order on, if any."
+    )
+    actions: list[Action] = Field(default=[], description="What the caller can do to it now.")
     lines: list[OrderLineResponse]
     charges: list[ChargeResponse]
     included_charges: list[ChargeResponse] = Field(
@@ -389,7 +398,7 @@ class OrderResponse(ResponseBody):
     )
     corrected_at: datetime | None = None
     waiting_request: CorrectionRequestResponse | None = Field(
-        default=None, description="A correction that the customer asked for, until staff decide."
+        default=None, description="A customer's wish to correct or cancel, until staff decide."
     )
     tracking: str
     expires_at: datetime | None = Field(description="When the stock reservation expires if unpaid.")

@@ -7,7 +7,8 @@ from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.returns.unpaid_orders import take_back_order
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.order import CancellationRequest, IllegalOrderTransition, Order
+from commerce_agent.domain.entities.order import CancellationRequest, Order
+from commerce_agent.domain.services.orders.guards import require_cash_due
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -32,11 +33,9 @@ class CashOrderService:
             order, at = await uow.orders.get(order_id), await uow.now()
             if order.status.is_paid:
                 raise AlreadyPaid(status=order.status.value)
-            if not order.runs_unpaid:
-                raise IllegalOrderTransition(
-                    "only an open cash or COD order is paid at hand-over", status=order.status.value
-                )
-            if not order.is_paid_at_hand_over:  # its goods leave only when it is paid
+            require_cash_due(order)
+            pays_first = order.lacks_deposit or not order.is_paid_at_hand_over
+            if pays_first:  # its goods leave only when it is paid
                 await self.payments.book(uow, order, method=ManualMethod.CASH, actor=actor)
                 await uow.flush()
             if not order.fulfilment_status.is_dispatched:
@@ -44,7 +43,7 @@ class CashOrderService:
             if order.fulfilment_status is not FulfilmentStatus.DELIVERED:
                 await uow.flush()  # the database checks each change of status
                 order.deliver(at=at)
-            if order.is_paid_at_hand_over:
+            if not pays_first:
                 await self.payments.book_total(uow, order, actor=actor)
             await uow.commit()
         return order

@@ -9,7 +9,6 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.changes import (
     has_lapsed,
@@ -17,6 +16,7 @@ from commerce_agent.domain.services.orders.changes import (
     require_changeable,
     start_change,
 )
+from commerce_agent.domain.services.orders.guards import require_settled
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from shared.kernel.errors import Conflict
@@ -139,12 +139,7 @@ async def require_replaceable(uow: UnitOfWork, order: Order) -> None:
 async def _unpaid_attempts(uow: UnitOfWork, order: Order) -> list[Payment]:
     """Return the order's payments. Raises `OrderNotChangeable` if some money is unsettled."""
     payments = list(await uow.payments.of_order(order.id))
-    if order.written_off.amount or any(
-        each.balance.unapplied or each.refund_due or each.status is PaymentStatus.DISPUTED
-        for each in (*payments, *await uow.payments.receipts_of(order.id))
-    ):
-        detail = "Money has arrived for this order. Staff have to settle it first."
-        raise OrderNotChangeable(detail, reason="money_received")
+    require_settled(order, (*payments, *await uow.payments.receipts_of(order.id)))
     return payments
 
 

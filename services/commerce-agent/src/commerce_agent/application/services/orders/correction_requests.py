@@ -1,4 +1,4 @@
-"""A customer's request to correct a placed order, which waits for staff."""
+"""A customer's request to correct or cancel a placed order, which waits for staff."""
 
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -11,6 +11,7 @@ from commerce_agent.application.tasks import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
+from commerce_agent.domain.events.order_events import OrderEvent
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.orders.corrections import (
@@ -18,6 +19,7 @@ from commerce_agent.domain.services.orders.corrections import (
     corrected_delivery,
     require_correctable,
 )
+from commerce_agent.domain.services.orders.guards import require_stoppable
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.text import line
@@ -53,18 +55,22 @@ class CorrectionRequests:
         """
         async with self.uow(tenant_id, effect) as uow:
             order, at = await uow.orders.get(order_id), await uow.now()
-            require_correctable(order)
+            (require_stoppable if request.cancels else require_correctable)(order)
             if request == CorrectionRequest():
                 raise NothingToCorrect
             if waiting := order.waiting_request:
                 known = {None, *(each.id for each in order.lines)}  # staff may have removed one
                 items = tuple(each for each in waiting.items if each.line_id in known)
                 request = replace(waiting, items=items).merged_with(request)
-            corrected_delivery(order, request)
-            await corrected_lines(uow, order, request.items)
+                if waiting.cancels != request.cancels:  # its ticket names the other wish
+                    await resolve_request_ticket(uow, order, actor=_OPENED_BY, at=at)
+            if not request.cancels:
+                corrected_delivery(order, request)
+                await corrected_lines(uow, order, request.items)
             order.request_correction(request, at=at)
+            text = "cancellation_requested" if request.cancels else "correction_requested"
             draft = TicketDraft.of_system(
-                SystemText("correction_requested", {"number": order.number or ""}),
+                SystemText(text, {"number": order.number or ""}),
                 priority=TicketPriority.HIGH,
                 links=TicketLinks(
                     conversation_id=effect.key.conversation_id if effect else None,
@@ -102,6 +108,14 @@ class CorrectionRequests:
                 await uow.tx.enqueue(replace(task, key=f"{task.key} {at.isoformat()}"))
             await uow.commit()
         return order
+
+
+async def end_request(uow: UnitOfWork, event: OrderEvent) -> None:
+    """Drop the waiting request of an order that has ended, and resolve its ticket."""
+    order = await uow.orders.get(OrderId(event.order_id))
+    if order.waiting_request is not None:
+        await resolve_request_ticket(uow, order, actor=_OPENED_BY, at=event.occurred_at)
+        order.drop_request()
 
 
 async def resolve_request_ticket(

@@ -153,7 +153,9 @@ def _request_for(order: Order, wanted: Correction) -> CorrectionRequest:
         return wanted.request
     if order.waiting_request is None:
         raise NoRequestWaiting
-    if replace(order.waiting_request, words="") == CorrectionRequest():
+    if order.is_asked_to_cancel:
+        order.require_no_request()
+    if not order.waiting_request.names_a_change:
         raise NothingToCorrect("The request has only the customer's words. Enter the change.")
     return order.waiting_request
 

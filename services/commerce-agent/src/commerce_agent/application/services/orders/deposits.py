@@ -11,16 +11,12 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.customer_texts.system import language_of
+from commerce_agent.domain.services.orders.guards import CannotRequestRest, require_rest_due
 from commerce_agent.domain.services.payments.deposits import start_of_day
 from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS, BadDeposit, DepositSettings
 from commerce_agent.domain.value_objects.ids import OrderId
-from shared.kernel.errors import Conflict, Invalid
+from shared.kernel.errors import Invalid
 from shared.kernel.ids import TenantId
-
-
-class CannotRequestRest(Conflict):
-    code = "cannot_request_rest"
-    message = "Only an order that is part-paid or collected later has a rest to ask for."
 
 
 class BadDueDate(Invalid):
@@ -59,10 +55,7 @@ class DepositService:
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.find_by_order(order_id)
             order, at = await uow.orders.get(order_id), await uow.now()
-            if not order.is_on_credit or order.called_off is not None:
-                raise CannotRequestRest
-            if order.proof_at is not None:
-                raise CannotRequestRest("A payment proof is waiting. Approve or reject it first.")
+            require_rest_due(order)
             customer = await uow.customers.get(order.customer_id)
             if conversation is None or not customer.accepts_notifications:
                 raise CannotRequestRest("This customer has no chat or accepts no notifications.")

@@ -26,7 +26,6 @@ from commerce_agent.domain.entities.order import CancellationRequest, Order, Rec
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.payments.deadlines import hold_for
-from commerce_agent.domain.services.shipments.packing import CorrectionWaiting
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
 from commerce_agent.domain.value_objects.orders.selling import Recap
@@ -135,12 +134,10 @@ async def ship_order(
 ) -> None:
     """Mark the order shipped, and deduct its stock unless its payment already has.
 
-    Raises `IllegalOrderTransition`, `BadText`, and `CorrectionWaiting` unless the parcel has left.
+    Raises as `Order.ship` does.
     """
     held = order.holds_stock
-    order.ship(tracking=tracking, at=at)
-    if order.waiting_request is not None and not has_left:
-        raise CorrectionWaiting
+    order.ship(tracking=tracking, at=at, has_left=has_left)
     if held:
         await uow.stock.consume(order)
 

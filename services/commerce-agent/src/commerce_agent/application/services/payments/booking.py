@@ -175,13 +175,14 @@ def require_payable(order: Order) -> None:
     data = {"status": order.status.value, "number": order.number}
     if order.status.is_paid:
         raise AlreadyPaid(**data)
-    if order.called_off is not None or order.total.amount == 0:
+    if order.is_payable:
+        return
+    if order.status.can_transition_to(OrderStatus.PAID) or order.called_off is not None:
         raise NothingToPay(**data)
-    if not order.status.can_transition_to(OrderStatus.PAID):
-        text = Detail(
-            "This order is %(status)s, so it is not awaiting payment.", status=order.status.value
-        )
-        raise NothingToPay(text, **data)
+    text = Detail(
+        "This order is %(status)s, so it is not awaiting payment.", status=order.status.value
+    )
+    raise NothingToPay(text, **data)
 
 
 async def revive_expired(uow: UnitOfWork, order: Order, *, honour_voucher: bool) -> None:

@@ -10,7 +10,8 @@ from commerce_agent.application.services.returns.notifications import sync_ticke
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import CancellationRequest, Order
-from commerce_agent.domain.entities.order_return import ReturnAmounts, ReturnStatus, ReturnUnderWay
+from commerce_agent.domain.entities.order_return import ReturnAmounts
+from commerce_agent.domain.services.orders.guards import require_returns_received
 from commerce_agent.domain.services.orders.return_credits import (
     book_credit,
     credit_other_arrivals,
@@ -62,10 +63,9 @@ async def take_back_order(uow: UnitOfWork, order: Order, request: CancellationRe
     """
     returns, at = await uow.returns.of_order(order.id), request.at
     order.take_back(at=at)
+    require_returns_received(returns)
     drop_credits(order, returns)
     for each in (each for each in returns if each.status.is_open):
-        if each.status is not ReturnStatus.RECEIVED:
-            raise ReturnUnderWay
         book_credit(order, each, at=at, whole=True)
         value = credit.amount if (credit := credit_of(order, each)) else 0
         each.complete(ReturnAmounts(credit=value, deducted=value), None, actor=request.actor, at=at)

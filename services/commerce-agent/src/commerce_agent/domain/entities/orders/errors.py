@@ -85,3 +85,8 @@ class RestUnpaid(IllegalOrderTransition):
 class NoRequestWaiting(Conflict):
     code = "no_request_waiting"
     message = "No request to correct this order is waiting."
+
+
+class CorrectionWaiting(Conflict):
+    code = "correction_waiting"
+    message = "The customer has asked for a change. Approve or decline it first."

@@ -3,6 +3,7 @@
 from datetime import datetime
 
 from commerce_agent.domain.entities.orders.errors import (
+    CorrectionWaiting,
     IllegalOrderTransition,
     RestUnpaid,
 )
@@ -15,6 +16,7 @@ from commerce_agent.domain.events.order_events import (
     OrderTrackingSet,
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, RequestStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
@@ -34,18 +36,67 @@ class Fulfilment(Settlement):
         """True for an order that counts as paid because its total is zero, until it is shipped."""
         return self.status in (OrderStatus.PAID, OrderStatus.PROCESSING) and not self.total.amount
 
+    @property
+    def is_in_shop(self) -> bool:
+        """True until the goods are with a courier or the customer, so also if ready for pick-up."""
+        is_ready = self.is_pick_up and self.fulfilment_status is FulfilmentStatus.SHIPPED
+        return is_ready or not self.fulfilment_status.is_dispatched
+
+    @property
+    def lacks_deposit(self) -> bool:
+        """True if the goods stay in the shop because their deposit has not come."""
+        is_unpaid = self.status is OrderStatus.CONFIRMED and self.settled < self.deposit
+        return is_unpaid and self.is_in_shop and not self.collect_later
+
+    @property
+    def waiting_request(self) -> CorrectionRequest | None:
+        """The correction or cancellation that the customer has asked for, until staff decide."""
+        requested = self.requested
+        return (
+            requested.request if requested and requested.status is RequestStatus.WAITING else None
+        )
+
+    @property
+    def is_asked_to_cancel(self) -> bool:
+        return self.waiting_request is not None and self.waiting_request.cancels
+
+    def require_no_request(self) -> None:
+        """Raise `CorrectionWaiting` while the customer waits for a decision."""
+        if self.is_asked_to_cancel:
+            raise CorrectionWaiting(
+                "The customer has asked to cancel. Cancel or refund the order, or decline it."
+            )
+        if self.waiting_request is not None:
+            raise CorrectionWaiting
+
+    def require_paid_for(self, target: FulfilmentStatus) -> None:
+        """Raise `RestUnpaid` if an unpaid order's goods must wait for money to take this step."""
+        if not self.runs_unpaid or self.collect_later or target is FulfilmentStatus.PROCESSING:
+            return
+        if not self.is_paid_at_hand_over:
+            leaves = FulfilmentStatus.DELIVERED if self.is_pick_up else FulfilmentStatus.SHIPPED
+            if target is leaves:
+                raise RestUnpaid(due=self.amount_due.amount)
+        elif self.lacks_deposit and target is not FulfilmentStatus.RETURNED:
+            raise RestUnpaid(
+                "The deposit has not come. Record it, or choose to collect it later.",
+                due=self.deposit - self.settled,
+            )
+
     def prepare(self, *, at: datetime) -> None:
         """Mark the order as processing. Raises `IllegalOrderTransition`."""
         self._fulfil(FulfilmentStatus.PROCESSING)
         self._record(OrderPrepared(**self._event_fields(at), number=self.number or ""))
 
-    def ship(self, *, tracking: str = "", at: datetime) -> None:
+    def ship(self, *, tracking: str = "", at: datetime, has_left: bool = False) -> None:
         """Mark the order as shipped. Without ``tracking``, it keeps the number that it has.
 
-        Raises `IllegalOrderTransition`, `BadText`.
+        Nothing holds a parcel that ``has_left`` with a booked courier.
+
+        Raises `IllegalOrderTransition`, `CorrectionWaiting`, `BadText`.
         """
         cleaned_tracking = optional_line(tracking, field="tracking", longest=limits.TRACKING_NUMBER)
-        self._fulfil(FulfilmentStatus.SHIPPED)
+        self._fulfil(FulfilmentStatus.SHIPPED, has_left=has_left)
         self.tracking = cleaned_tracking or self.tracking
         self._record(
             OrderShipped(**self._event_fields(at), number=self.number or "", tracking=self.tracking)
@@ -65,7 +116,7 @@ class Fulfilment(Settlement):
             )
 
     def deliver(self, *, at: datetime) -> None:
-        """Mark the order as delivered. Raises `IllegalOrderTransition`."""
+        """Mark the order as delivered. Raises `IllegalOrderTransition`, `CorrectionWaiting`."""
         self._fulfil(FulfilmentStatus.DELIVERED)
         self._record(OrderDelivered(**self._event_fields(at), number=self.number or ""))
 
@@ -78,18 +129,11 @@ class Fulfilment(Settlement):
         self._fulfil(FulfilmentStatus.RETURNED)
         self._record(OrderReturned(**self._event_fields(at), number=self.number or ""))
 
-    def _needs_payment_for(self, target: FulfilmentStatus) -> bool:
-        """Check whether the goods would leave the shop unpaid. Ready for pick-up is not gone."""
-        if self.is_paid_at_hand_over or self.collect_later:
-            return False
-        dispatched = FulfilmentStatus.DELIVERED if self.is_pick_up else FulfilmentStatus.SHIPPED
-        return target is dispatched
-
-    def _fulfil(self, target: FulfilmentStatus) -> None:
+    def _fulfil(self, target: FulfilmentStatus, *, has_left: bool = False) -> None:
         """Advance the fulfilment. An unpaid order keeps its status and stops expiring."""
-        if not self.runs_unpaid or self.called_off is not None:
+        keeps_status = self.runs_unpaid and self.called_off is None
+        if not keeps_status:
             self._require_transition(OrderStatus(target.value))
-            self.status = OrderStatus(target.value)
         elif not self.fulfilment_status.can_transition_to(target):
             raise IllegalOrderTransition(
                 Detail(
@@ -100,6 +144,10 @@ class Fulfilment(Settlement):
                 status=self.fulfilment_status.value,
                 target=target.value,
             )
-        elif self._needs_payment_for(target):
-            raise RestUnpaid(due=self.amount_due.amount)
+        if self.is_in_shop and not has_left:
+            self.require_paid_for(target)
+            if target in (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):
+                self.require_no_request()
+        if not keeps_status:
+            self.status = OrderStatus(target.value)
         self.fulfilment_status, self.expires_at = target, None

@@ -107,6 +107,22 @@ class OrderState(Aggregate):
         return self.status.holds_stock and not self.fulfilment_status.is_dispatched
 
     @property
+    def is_paid(self) -> bool:
+        """True if the order is paid and not fully refunded."""
+        return self.status.is_paid
+
+    @property
+    def is_payable(self) -> bool:
+        """True if money would pay the order, also a late payment, unless a change replaced it."""
+        is_unpaid = self.status.can_transition_to(OrderStatus.PAID)
+        return is_unpaid and self.called_off is None and self.total.amount > 0
+
+    @property
+    def awaits_payment(self) -> bool:
+        """True if the customer can be asked for money: the order is payable and has not expired."""
+        return self.is_payable and self.status is OrderStatus.CONFIRMED
+
+    @property
     def is_paid_at_hand_over(self) -> bool:
         """True for a cash or COD order."""
         return self.payment_method is not None and self.payment_method.is_paid_at_hand_over

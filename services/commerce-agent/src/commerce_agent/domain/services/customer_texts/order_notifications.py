@@ -189,9 +189,9 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "{{ money_note? }}\n\n{{ how_to_pay? }}",
     },
     NotificationKind.CORRECTION_DECLINED: {
-        "id": "Maaf {{ name }}, perubahan yang diminta untuk pesanan *{{ number }}* tidak bisa "
+        "id": "Maaf {{ name }}, permintaan untuk pesanan *{{ number }}* tidak bisa "
         "kami lakukan: {{ reason }}",
-        "en": "Sorry {{ name }}, we cannot make the change that you asked for in order "
+        "en": "Sorry {{ name }}, we cannot do what you asked for order "
         "*{{ number }}*: {{ reason }}",
     },
     NotificationKind.CANCELLED_BY_SHOP: {

@@ -1,4 +1,4 @@
-"""Texts that acknowledge a customer's request for a correction or a return. None promises it."""
+"""Texts that acknowledge a customer's request about a placed order. None promises it."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -23,6 +23,8 @@ _TEXTS: Final = {
         "sold_out": " (stoknya sedang habis)",
         "unchanged": "Pesanan belum berubah. Keputusannya kami kabari di sini, termasuk kalau "
         "ada selisih biaya.",
+        "cancel": "📝 Permintaan pembatalan pesanan *{number}* sudah diteruskan ke tim kami. "
+        "Pesanannya kami tahan dulu, dan keputusannya kami kabari di sini.",
         "return": "📝 Permintaan retur pesanan *{number}* sudah diteruskan ke tim kami.",
         "undecided": "Permintaan ini belum disetujui, jadi barangnya jangan dikirim dulu. "
         "Keputusannya kami kabari di sini.",
@@ -39,6 +41,8 @@ _TEXTS: Final = {
         "sold_out": " (sold out at present)",
         "unchanged": "The order is unchanged so far. We will tell you the decision and any "
         "difference in price here.",
+        "cancel": "📝 Your request to cancel order *{number}* is with our team. We are holding "
+        "the order, and will tell you the decision here.",
         "return": "📝 Your return request for order *{number}* is with our team.",
         "undecided": "It is not approved yet, so please send nothing back for now. We will tell "
         "you the decision here.",
@@ -85,6 +89,10 @@ def change_requested_text(order: Order, names: VariantNames, language: str) -> s
         )
         lines += detail_lines(wanted, language)
     return "\n".join((*lines, "", words["unchanged"]))
+
+
+def cancellation_requested_text(order: Order, language: str) -> str:
+    return _words(language)["cancel"].format(number=order.number)
 
 
 def return_requested_text(

@@ -65,7 +65,7 @@ def shipping_label(
     delivery = order.delivery
     if delivery is None or order.is_pick_up:
         raise NotAParcel
-    if order.number is None or not may_leave(order):
+    if order.number is None or not may_leave(order) or (order.lacks_deposit and not shipment):
         raise NoLabel
     named, _ = split_tracking(order.tracking)
     courier, service, routing_code = COURIERS.get(named, ""), "", ""

@@ -1,14 +1,15 @@
 """Rules of packing: what keeps an order in the shop, and the pick list of many orders."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.orders.errors import RestUnpaid
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.payment import Payment, RefundInProgress
+from commerce_agent.domain.services.orders.progress import is_refunding, stage_of
 from commerce_agent.domain.value_objects.ids import VariantId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.domain.value_objects.orders.stages import Stage
 from shared.kernel.errors import Conflict, Detail
 
 
@@ -17,27 +18,24 @@ class CancellationUnderWay(Conflict):
     message = "This order is being cancelled."
 
 
-class CorrectionWaiting(Conflict):
-    code = "correction_waiting"
-    message = "The customer has asked for a change. Approve or decline it first."
-
-
 def is_packable(order: Order) -> bool:
     """Check that the order has not ended, and does not wait for its first payment."""
-    return order.status.is_paid or order.runs_unpaid
+    return stage_of(order).goes_ahead
 
 
-def packing_hold(order: Order, payments: Iterable[Payment]) -> Conflict | None:
+def packing_hold(order: Order, payments: Collection[Payment]) -> Conflict | None:
     """Return the reason why an order that is in the shop should not be packed yet."""
-    if order.called_off is not None and order.status is OrderStatus.CONFIRMED:
+    if stage_of(order) is Stage.CANCELLING:
         return CancellationUnderWay()
-    if order.waiting_request is not None and not order.status.is_final:
-        return CorrectionWaiting()
-    # `asked` remains after a refund has failed.
-    if order.refunds.asked and any(each.refund_due for each in payments):
-        return RefundInProgress(Detail("A refund is under way. Wait before you pack."))
-    is_collected = order.is_paid_at_hand_over or order.collect_later or order.is_pick_up
-    return RestUnpaid() if order.is_on_credit and not is_collected else None
+    try:
+        if not order.status.is_final:
+            order.require_no_request()
+        if is_refunding(order, payments):
+            return RefundInProgress(Detail("A refund is under way. Wait before you pack."))
+        order.require_paid_for(FulfilmentStatus.SHIPPED)
+    except Conflict as hold:
+        return hold
+    return None
 
 
 @dataclass(frozen=True, slots=True)

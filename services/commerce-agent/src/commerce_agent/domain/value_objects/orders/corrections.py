@@ -40,14 +40,24 @@ class CorrectionRequest:
     """The order's note."""
     words: str = ""
     """The customer's own words, for staff."""
+    cancels: bool = False
+    """The customer wants the whole order cancelled."""
 
     def __post_init__(self) -> None:
         object.__setattr__(
             self, "words", paragraph(self.words, field="words", longest=limits.CUSTOMER_REQUEST)
         )
 
+    @property
+    def names_a_change(self) -> bool:
+        """True if it has values that a correction can take as they are."""
+        return not self.cancels and replace(self, words="") != CorrectionRequest()
+
     def merged_with(self, later: "CorrectionRequest") -> "CorrectionRequest":
-        """Add a later request. It wins where both name the same value, line or added variant."""
+        """Add a later request. It wins where both name the same value, line or added variant.
+
+        A later change withdraws a wish to cancel.
+        """
         values = {each.name: getattr(later, each.name) for each in fields(later)}
         items = {each.line_id or ("add", each.variant_id): each for each in self.items}
         items |= {each.line_id or ("add", each.variant_id): each for each in later.items}

@@ -197,7 +197,7 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=OneOrder)
     async def cancel_order(context: AgentContext, order: str | None = None) -> ToolOutcome | None:
-        """Only if they ask: cancel the basket or unpaid order."""
+        """Only if they ask: cancel the basket or any order."""
         return await executors["cancel_order"](context, order=order)
 
     @tool(args_schema=OrderLookup)

@@ -76,6 +76,7 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
             "add_to_order",
             *_ORDERS,
             *_PAYMENT,
+            "cancel_order",
             *_CUSTOMER,
             *_STAFF,
         ),

@@ -5,6 +5,8 @@ To add one, name it in `derived_values` and in the table. Its migration either f
 """
 
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.orders.progress import stage_of
+from commerce_agent.domain.value_objects.orders.stages import Stage
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 
 
@@ -16,6 +18,7 @@ def derived_values(order: Order) -> Row:
         "is_on_credit": order.is_on_credit,
         "awaits_cash": order.awaits_cash,
         "awaits_remittance": order.awaits_remittance,
+        "awaits_deposit": stage_of(order) is Stage.AWAITING_DEPOSIT,
         "holds_stock": order.holds_stock,
         "derived_paid": order.paid,
     }

@@ -29,6 +29,7 @@ _IN_SHOP = (
     orders.c.confirmed_at.is_not(None),
     orders.c.status.in_([OrderStatus.CONFIRMED, *TO_FULFIL_STATUSES]),
     (orders.c.status != OrderStatus.CONFIRMED) | RUNS_UNPAID,
+    ~orders.c.awaits_deposit,
     orders.c.fulfilment_status.in_([each for each in FulfilmentStatus if not each.is_dispatched]),
 )
 _IS_PICK_UP = orders.c.delivery["method"].astext == DeliveryMethod.PICK_UP.value

@@ -18,11 +18,13 @@ from commerce_agent.application.queries.order_queries import (
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.orders.progress import OrderFacts
 from commerce_agent.domain.value_objects.customers.phone import phone_search_digits
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.orders.facts import read_facts
 from commerce_agent.infrastructure.persistence.orders.repository import (
     read_orders,
     select_replacement,
@@ -221,6 +223,12 @@ class SqlOrderOverviews(SqlQueries):
         async with Transaction(self._database, order.tenant_id) as tx:
             found = await read_orders(tx.connection, order.tenant_id, select_replacement(order))
         return next(iter(found), None)
+
+    async def facts(
+        self, tenant_id: TenantId, found: Sequence[Order]
+    ) -> Mapping[OrderId, OrderFacts]:
+        async with Transaction(self._database, tenant_id) as tx:
+            return await read_facts(tx.connection, tenant_id, found)
 
     async def latest_chat(
         self, tenant_id: TenantId, customer_id: CustomerId

@@ -264,15 +264,15 @@ class SqlOrderRepository(TenantStore):
 
 def select_replacement(order: Order) -> Select[Any]:
     """Select the placed order that is a changed version of this one."""
-    return (
-        select(orders)
-        .where(
-            orders.c.tenant_id == order.tenant_id,
-            orders.c.customer_id == order.customer_id,
-            orders.c.replaces == order.id,
-            orders.c.number.is_not(None),
-        )
-        .limit(1)
+    return select_replacements(order.tenant_id, [order]).limit(1)
+
+
+def select_replacements(tenant_id: TenantId, originals: Sequence[Order]) -> Select[Any]:
+    return select(orders).where(
+        orders.c.tenant_id == tenant_id,
+        orders.c.customer_id.in_({each.customer_id for each in originals}),
+        orders.c.replaces.in_([each.id for each in originals]),
+        orders.c.number.is_not(None),
     )
 
 

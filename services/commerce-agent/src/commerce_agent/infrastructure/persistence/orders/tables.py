@@ -72,6 +72,7 @@ orders = Table(
     Column("is_on_credit", Boolean, nullable=False, server_default="false"),
     Column("awaits_cash", Boolean, nullable=False, server_default="false"),
     Column("awaits_remittance", Boolean, nullable=False, server_default="false"),
+    Column("awaits_deposit", Boolean, nullable=False, server_default="false"),
     Column("holds_stock", Boolean, nullable=False, server_default="false"),
     Column("derived_paid", BigInteger, nullable=False, server_default="0"),
     Column("derived_version", Integer, nullable=False, server_default="0"),

@@ -21,12 +21,12 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
+from gateway.interface.http.order_responses import order_response, order_responses
 from gateway.interface.schemas.common import (
     Cursor,
     ExpectedVersion,
     Limit,
     PageOf,
-    page_of,
     set_etag,
 )
 from gateway.interface.schemas.orders import (
@@ -84,7 +84,7 @@ async def list_orders(
     """List orders, newest first."""
     which = which or OrderFilter(statuses=[status] if status else [], customer_id=customer_id)
     page = await orders.list(tenant, limit=limit, cursor=cursor, number=number, matching=which)
-    return page_of(page, OrderResponse.model_validate)
+    return PageOf(data=await order_responses(page.data), next_cursor=page.next_cursor)
 
 
 @router.post("/place", status_code=201, response_model=OrderResponse, responses=errors(409))
@@ -203,7 +203,10 @@ async def create_order_recap(
     `confirm`. Returns 409 `order_incomplete`, `order_not_open` or `not_for_sale` if the order
     cannot be offered, and 422 `location_needed` or `too_far` if shipping cannot be priced.
     """
-    return OrderRecapResponse.of(await orders.show(tenant, order_id))
+    shown = await orders.show(tenant, order_id)
+    recap = OrderRecapResponse.of(shown)
+    recap.order = await order_response(shown.order)
+    return recap
 
 
 @router.post("/{order_id}/confirm", response_model=OrderResponse, responses=errors(409))
@@ -280,8 +283,9 @@ async def ship_order(
 ) -> Order:
     """Mark an order as shipped.
 
-    Returns 409 `illegal_order_transition` if the order's status does not allow it, and
-    `correction_waiting` until the customer's request for a change is approved or declined.
+    Returns 409 `illegal_order_transition` if the order's status does not allow it,
+    `correction_waiting` until the customer's request to change or cancel it is decided, and
+    `rest_unpaid` while it waits for its rest or its deposit.
     """
     return await orders.ship(tenant, order_id, tracking=body.tracking)
 

@@ -22,6 +22,7 @@ from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.order_responses import order_response
 from gateway.interface.schemas.common import ExpectedVersion, MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.options import Options
 from gateway.interface.schemas.orders import LocationBody, OrderResponse
@@ -144,6 +145,12 @@ class CorrectionResponse(ResponseBody):
     previous_total: MoneyAmount
     surplus: MoneyAmount = Field(description="What became unapplied, to refund or to keep.")
 
+    @classmethod
+    async def of(cls, corrected: CorrectedOrder) -> "CorrectionResponse":
+        response = cls.model_validate(corrected)
+        response.order = await order_response(corrected.order)
+        return response
+
 
 @router.put("/recipient", response_model=OrderResponse, responses=_ERRORS)
 async def set_order_recipient(
@@ -163,7 +170,7 @@ async def set_order_recipient(
     return (await corrections.correct(tenant, order_id, wanted)).order
 
 
-@router.post("/corrections", response_model=CorrectionResponse, responses=_ERRORS)
+@router.post("/corrections", responses=_ERRORS)
 async def correct_order(
     order_id: OrderId,
     body: CorrectionBody,
@@ -172,7 +179,7 @@ async def correct_order(
     expected: ExpectedVersion,
     corrections: Service[CorrectionService],
     tenants: Service[TenantQueries],
-) -> CorrectedOrder:
+) -> CorrectionResponse:
     """Correct the items, the time or the recipient of a placed order that has not shipped.
 
     The order keeps its number. A dearer one is `confirmed` again with an `amount_due`; a cheaper
@@ -181,10 +188,11 @@ async def correct_order(
     """
     wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
     wanted = replace(wanted, answers_request=body.answers_request)
-    return await corrections.correct(tenant, order_id, wanted, is_trial=body.preview)
+    corrected = await corrections.correct(tenant, order_id, wanted, is_trial=body.preview)
+    return await CorrectionResponse.of(corrected)
 
 
-@router.post("/correction-request/approve", response_model=CorrectionResponse, responses=_ERRORS)
+@router.post("/correction-request/approve", responses=_ERRORS)
 async def approve_correction_request(
     order_id: OrderId,
     tenant: Writer,
@@ -193,7 +201,7 @@ async def approve_correction_request(
     corrections: Service[CorrectionService],
     tenants: Service[TenantQueries],
     body: Approval | None = None,
-) -> CorrectedOrder:
+) -> CorrectionResponse:
     """Make the correction that the customer asked for, at today's prices.
 
     Returns 409 `no_request_waiting`, 422 `nothing_to_correct` if the request has only the
@@ -201,7 +209,8 @@ async def approve_correction_request(
     """
     body = body or Approval()
     wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
-    return await corrections.correct(tenant, order_id, wanted, is_trial=body.preview)
+    corrected = await corrections.correct(tenant, order_id, wanted, is_trial=body.preview)
+    return await CorrectionResponse.of(corrected)
 
 
 @router.post(

@@ -10,6 +10,7 @@ from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, get_c
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.order_responses import order_response
 from gateway.interface.schemas.common import PageOf
 from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.payments import PaymentResponse, PaymentReversal
@@ -88,7 +89,7 @@ async def waive_rest(
     order = await get_container(request).manual_payments.waive(
         tenant, order_id, reason=body.reason, actor=caller.name
     )
-    return OrderResponse.model_validate(order)
+    return await order_response(order)
 
 
 @router.post("/payments/record", responses=errors(409))

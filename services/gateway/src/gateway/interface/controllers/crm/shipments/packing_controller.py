@@ -18,6 +18,7 @@ from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.order_responses import order_responses
 from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
@@ -140,7 +141,7 @@ async def list_orders_to_pack(
     page = await queries.list(tenant, group, limit=limit, cursor=cursor)
     holds = [(each.order, packing_hold(each.order, each.payments)) for each in page.data]
     return PackingPage(
-        data=[OrderResponse.model_validate(order) for order, hold in holds if not hold],
+        data=await order_responses([order for order, hold in holds if not hold]),
         held=[
             OrderOutcome.model_validate(StepOutcome(order.id, order.number, hold))
             for order, hold in holds

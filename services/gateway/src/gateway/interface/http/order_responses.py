@@ -1,0 +1,55 @@
+"""Builds the REST response of an order, with the stage and the actions of the request's caller.
+
+Released routes cannot gain a parameter, so `ApiRoute` passes the request in a context variable.
+"""
+
+from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
+from contextvars import ContextVar
+from functools import wraps
+from typing import Any, Final
+
+from starlette.requests import Request
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.orders.progress import OrderFacts, progress_of
+from commerce_agent.domain.value_objects.orders.stages import Rights
+from gateway.crm.dependencies import get_container
+from gateway.interface.schemas.orders import OrderResponse
+from shared.kernel.clock import utc_now
+from shared.kernel.errors import Unavailable
+
+CURRENT_REQUEST: Final[ContextVar[Request | None]] = ContextVar("request", default=None)
+
+
+async def order_responses(orders: Sequence[Order]) -> list[OrderResponse]:
+    """Build the responses of one shop's orders, with one transaction for all."""
+    rights, facts = Rights.NONE, {each.id: OrderFacts(now=utc_now()) for each in orders}
+    if orders and (request := CURRENT_REQUEST.get()):
+        rights = request.scope["state"]["caller"].order_rights
+        # The route may have committed a change, which an error would make its caller repeat.
+        with suppress(Unavailable):
+            facts |= await get_container(request).order_overviews.facts(orders[0].tenant_id, orders)
+    responses = []
+    for order in orders:
+        response = OrderResponse.model_validate(order)
+        progress = progress_of(order, rights, facts[order.id])
+        response.stage, response.next_step = progress.stage, progress.next_step
+        response.actions = list(progress.actions)
+        responses.append(response)
+    return responses
+
+
+async def order_response(order: Order) -> OrderResponse:
+    return (await order_responses([order]))[0]
+
+
+def with_order_response(route: Callable[..., Awaitable[Any]]) -> Callable[..., Awaitable[Any]]:
+    """Wrap a route so that an order that it returns becomes its `order_response`."""
+
+    @wraps(route)
+    async def respond(*args: Any, **kwargs: Any) -> Any:
+        result = await route(*args, **kwargs)
+        return await order_response(result) if isinstance(result, Order) else result
+
+    return respond
