@@ -12,6 +12,7 @@ from tests.mutants.provider_mutants import PROVIDERS
 from tests.mutants.queue_mutants import QUEUE
 from tests.mutants.receipt_mutants import RECEIPTS
 from tests.mutants.retention_mutants import RETENTION
+from tests.mutants.return_mutants import RETURNS
 from tests.mutants.sale_mutants import SALES
 from tests.mutants.sending_mutants import SENDING
 from tests.mutants.tool_mutants import CUSTOM_TOOLS
@@ -29,6 +30,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Receipts and books", RECEIPTS),
     ("Vouchers", DISCOUNTS),
     ("Sale prices", SALES),
+    ("Returns", RETURNS),
     ("Delivery", SHIPPING),
     ("Custom tools", CUSTOM_TOOLS),
     ("Retention", RETENTION),

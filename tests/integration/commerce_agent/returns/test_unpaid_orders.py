@@ -219,7 +219,8 @@ async def in_state(boutique, state):
     if state in ("on credit", "part-paid"):
         return await on_credit(boutique, {"M": 1}, paid=50_000 * (state == "part-paid")), None
     if state == "cod":
-        return await by_cod(boutique, {"M": 1}), None
+        order = await by_cod(boutique, {"M": 1})
+        return await shop.orders.deliver(shop.tenant_id, order.id), None
     if state == "free":
         gift = StaffDiscount(discount=Discount(amount_off=DRESS), reason="Hadiah", actor="A")
         return await on_credit(boutique, {"M": 1}, discount=gift), None
@@ -242,7 +243,6 @@ async def in_state(boutique, state):
     "state", ["paid", "on credit", "part-paid", "cod", "free", "reversed", "refunded", "disputed"]
 )
 async def test_every_return_can_be_ended_in_every_state(boutique, shop, state):
-    await shop.db.execute("UPDATE tenants SET selling = selling || '{\"most_holds\": 20}'")
     paths = (
         ["refuse"],
         ["approve", "cancel"],

@@ -107,18 +107,19 @@ async def test_a_cheaper_exchange_shows_the_money_to_give_back(http, dresses, ag
     assert "Return or exchange items" not in original
 
 
-async def test_a_cod_parcel_waits_for_its_payment_before_it_is_replaced(http, dresses, owner):
+async def test_staff_are_reminded_of_the_couriers_money_before_they_replace(http, dresses, owner):
     await dresses.must("PUT", "/payment-methods", {"methods": ["cod"]})
     order = await dresses.placed("cod", M=1)
     await dresses.must("POST", f"/orders/{order['id']}/ship", {})
     url = page_of(await dresses.received(order, "M", "L"))
 
     page = await text_of(http, url, owner)
-    assert ("Record its payment before" in page, f"{url}/replace" in page) == (True, False)
+    assert ("record the full remittance" in page, f"{url}/replace" in page) == (True, True)
 
     money = {"method": "cash", "amount": order["total"]}
     await dresses.must("POST", f"/orders/{order['id']}/record-payment", money)
-    assert f"{url}/replace" in await text_of(http, url, owner)
+    page = await text_of(http, url, owner)
+    assert ("record the full remittance" in page, f"{url}/replace" in page) == (False, True)
 
 
 async def test_a_refund_that_a_provider_has_not_paid_is_not_shown_as_done(

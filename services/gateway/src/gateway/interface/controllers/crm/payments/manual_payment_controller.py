@@ -84,7 +84,7 @@ async def waive_rest(
 ) -> OrderResponse:
     """Give up the rest of a part-paid order, which makes it paid.
 
-    Returns 409 `cannot_waive` if nothing has been paid, or a payment proof is waiting.
+    Returns 409 `cannot_waive` if nothing has been paid or sent, or a payment proof is waiting.
     """
     order = await get_container(request).manual_payments.waive(
         tenant, order_id, reason=body.reason, actor=caller.name
