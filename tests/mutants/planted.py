@@ -15,6 +15,7 @@ from tests.mutants.retention_mutants import RETENTION
 from tests.mutants.return_mutants import RETURNS
 from tests.mutants.sale_mutants import SALES
 from tests.mutants.sending_mutants import SENDING
+from tests.mutants.stage_mutants import STAGES
 from tests.mutants.tool_mutants import CUSTOM_TOOLS
 from tests.mutants.turn_mutants import TURN
 from tests.mutants.voucher_mutants import DISCOUNTS
@@ -31,6 +32,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Vouchers", DISCOUNTS),
     ("Sale prices", SALES),
     ("Returns", RETURNS),
+    ("Order stages", STAGES),
     ("Delivery", SHIPPING),
     ("Custom tools", CUSTOM_TOOLS),
     ("Retention", RETENTION),

@@ -58,6 +58,8 @@ async def take(clothes, order, action):
         item = {"line_id": order["lines"][0]["id"], "quantity": 2, "reason": "too_small"}
         return await clothes.ask("POST", "/returns", {"order_id": order["id"], "items": [item]})
     path, body = CALLS[action]
+    if action == "approve_proof" and order["stage"] == "cancelled":
+        body = {"as_unapplied": True}
     return await clothes.ask("POST", f"/orders/{order['id']}/{path}", body)
 
 

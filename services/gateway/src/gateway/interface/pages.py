@@ -15,6 +15,7 @@ from starlette.routing import BaseRoute
 from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
+from commerce_agent.domain.services.orders.progress import stage_of
 from gateway.interface.formatting import reports
 from gateway.interface.formatting.chat import CHAT_FILTERS
 from gateway.interface.formatting.placeholders import with_labels
@@ -98,6 +99,7 @@ _templates.globals |= {
     "new_id": new_id,
     "capture_region": _capture_region,
     "limits": limits,
+    "stage_of": stage_of,
     "with_form_limits": _with_form_limits,
     "with_maxlength": lambda name, given: {"maxlength": (_form.get() or {}).get(name)} | given,
 }

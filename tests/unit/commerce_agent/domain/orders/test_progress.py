@@ -115,7 +115,7 @@ ROWS = [
 
 def an_order(*traits):
     order = replace(confirmed(), **{k: v for each in traits for k, v in TRAITS[each].items()})
-    if order.is_paid and order.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
+    if order.status.is_paid and order.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
         order.status = OrderStatus(order.fulfilment_status)
     return order
 

@@ -9,7 +9,7 @@ from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken
 from commerce_agent.domain.value_objects.customers.phone import BadPhone, parse_phone
-from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
@@ -88,8 +88,10 @@ async def customer_page(
         limit=_PAGE_SIZE,
         cursor=cursor,
     )
+    order_ids = [OrderId(each.subject_id) for each in timeline.data if each.kind == "order"]
     return await view.page(
         "console/customers/profile.html",
+        orders=await view.order_overviews.get_many(view.tenant_id, order_ids),
         customer=customer,
         timeline=timeline,
         price_list=await view.price_lists.of_customer(view.tenant_id, customer_id),

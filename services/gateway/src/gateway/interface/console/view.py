@@ -9,6 +9,8 @@ from fastapi import Depends, Request
 from starlette.responses import Response
 
 from commerce_agent.application.queries.tenant_queries import TenantRow
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.orders.progress import OrderFacts, Progress, progress_of
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.interface.console.guide_contents import guide_url
@@ -93,6 +95,10 @@ class View(Services):
             return region_of(template, self.region, **self._context(), status=None, **values)
         return self.fragment(template, status=await self.status(), **values)
 
+    def progress(self, order: Order, facts: OrderFacts | None = None) -> Progress:
+        """Return the order's stage and the member's actions. Without facts, the order decides."""
+        return progress_of(order, self.caller.order_rights, facts or OrderFacts(now=utc_now()))
+
     async def status(self) -> ShopStatus:
         return await load_status(self.container, self.caller, self.tenant_id)
 
@@ -118,6 +124,7 @@ class View(Services):
             "member": self.caller,
             "may": lambda scope: self.caller.may(Scope(scope)),
             "may_collect": lambda right: self.caller.may_collect(Right(right)),
+            "progress_of": self.progress,
             "shop": self.shop,
             "is_demo": self.is_demo,
             "zone": self.zone,

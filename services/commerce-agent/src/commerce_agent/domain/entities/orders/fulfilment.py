@@ -21,6 +21,7 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail
+from shared.kernel.money import Money
 
 
 class Fulfilment(Settlement):
@@ -47,6 +48,10 @@ class Fulfilment(Settlement):
         """True if the goods stay in the shop because their deposit has not come."""
         is_unpaid = self.status is OrderStatus.CONFIRMED and self.settled < self.deposit
         return is_unpaid and self.is_in_shop and not self.collect_later
+
+    @property
+    def missing_deposit(self) -> Money:
+        return Money(max(self.deposit - self.settled, 0), self.currency)
 
     @property
     def waiting_request(self) -> CorrectionRequest | None:
@@ -80,7 +85,7 @@ class Fulfilment(Settlement):
         elif self.lacks_deposit and target is not FulfilmentStatus.RETURNED:
             raise RestUnpaid(
                 "The deposit has not come. Record it, or choose to collect it later.",
-                due=self.deposit - self.settled,
+                due=self.missing_deposit.amount,
             )
 
     def prepare(self, *, at: datetime) -> None:

@@ -107,9 +107,8 @@ class OrderState(Aggregate):
         return self.status.holds_stock and not self.fulfilment_status.is_dispatched
 
     @property
-    def is_paid(self) -> bool:
-        """True if the order is paid and not fully refunded."""
-        return self.status.is_paid
+    def has_expired(self) -> bool:
+        return self.status is OrderStatus.EXPIRED
 
     @property
     def is_payable(self) -> bool:
@@ -120,7 +119,7 @@ class OrderState(Aggregate):
     @property
     def awaits_payment(self) -> bool:
         """True if the customer can be asked for money: the order is payable and has not expired."""
-        return self.is_payable and self.status is OrderStatus.CONFIRMED
+        return self.is_payable and not self.has_expired
 
     @property
     def is_paid_at_hand_over(self) -> bool:

@@ -41,6 +41,8 @@ class Progress:
     actions: tuple[Action, ...]
     usual: tuple[Action, ...]
     """Those of the actions that move the order on, the likeliest first."""
+    decisions: tuple[Action, ...]
+    """Those of the usual actions that decide the customer's waiting request."""
     next_step: Action | None
     """``None`` if the order has ended, or waits for somebody else or for its ready day."""
     is_before_ready_day: bool
@@ -65,6 +67,7 @@ def progress_of(order: Order, rights: Rights, facts: OrderFacts) -> Progress:
         stage=stage,
         actions=actions,
         usual=usual,
+        decisions=tuple(each for each in _decisions(order) if each in actions),
         next_step=next((each for each in usual if each not in postponed), None),
         is_before_ready_day=is_early,
     )
@@ -101,15 +104,20 @@ def _usual(order: Order, stage: Stage) -> Iterator[Action]:
     """Yield the actions that would move the order on, allowed or not."""
     if order.proof_at is not None:
         yield from (Action.APPROVE_PROOF, Action.REJECT_PROOF, Action.DISMISS_PROOF)
-    if order.is_asked_to_cancel:
-        if order.is_in_shop:
-            yield _ending(order)
-        yield Action.DECLINE_REQUEST
-    elif order.waiting_request is not None:
-        yield from (Action.APPROVE_REQUEST, Action.CORRECT, Action.DECLINE_REQUEST)
-    else:
+    yield from _decisions(order)
+    if order.waiting_request is None:
         for each in _STEPS.get(stage, ()):
             yield _collection(order, stage) if each is None else each
+
+
+def _decisions(order: Order) -> Iterator[Action]:
+    if order.waiting_request is None:
+        return
+    if not order.is_asked_to_cancel:
+        yield from (Action.APPROVE_REQUEST, Action.CORRECT)
+    elif order.is_in_shop:
+        yield _ending(order)
+    yield Action.DECLINE_REQUEST
 
 
 def _ending(order: Order) -> Action:

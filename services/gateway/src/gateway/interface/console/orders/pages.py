@@ -19,10 +19,9 @@ from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.payments.corrections import can_reverse
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.orders.changes import is_changeable
 from commerce_agent.domain.services.orders.corrections import is_correctable
+from commerce_agent.domain.services.orders.progress import OrderFacts
 from commerce_agent.domain.services.payments.deposits import is_rest_overdue
-from commerce_agent.domain.services.returns import returnable
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.tenants.role import Right
@@ -133,7 +132,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
     overview = await without_hidden_chat(view, await overviews.get(view.tenant_id, order_id))
     order, payments = overview.order, await receipts_of(view, order_id)
     replacement = await overviews.find_replacement(order)
-    is_payable = awaits_money(order) and replacement is None
+    is_payable = order.is_payable and replacement is None
     credit = await _unapplied_money(view, order) if is_payable else []
     linked = {key for each in (*payments, *credit) for key in (each.order_id, *each.applied)}
     timeline = await overviews.timeline(view.tenant_id, order_id)
@@ -144,9 +143,13 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
     unpaid = (await overviews.list(view.tenant_id, filters, limit=2)).data if is_payable else ()
     returns = await view.return_queries.list(view.tenant_id, order_id=order_id, limit=MAX_PAGE_SIZE)
     own_returns = [e.order_return for e in returns.data if e.order_return.order_id == order_id]
+    facts = OrderFacts(
+        now=utc_now(), payments=payments, returns=own_returns, is_replaced=replacement is not None
+    )
     return await view.page(
         "console/orders/detail.html",
         overview=overview,
+        progress=view.progress(order, facts),
         payments=payments,
         credit=credit,
         photos=await line_photos(view, order),
@@ -155,7 +158,6 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         has_provider=any(each.needs_provider for each in settings.methods),
         is_overdue=is_rest_overdue(order, view.shop.timezone, utc_now()),
         has_other_unpaid=len(unpaid) > 1,
-        is_changeable=is_changeable(overview.order),
         is_correctable=is_correctable(order),
         requested_items=(requested := requested_items(order)),
         requested_products=await products_of(view, requested),
@@ -165,7 +167,6 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         can_reverse=can_reverse,
         **await booking_panel(view, order),
         returns=returns.data,
-        is_returnable=bool(returnable(order, own_returns)),
         proofs=await view.payment_checks.of_order(view.tenant_id, order_id),
     )
 

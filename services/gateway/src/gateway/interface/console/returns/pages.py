@@ -8,9 +8,10 @@ from commerce_agent.application.queries.order_queries import OrderOverviews, Ord
 from commerce_agent.application.queries.return_queries import ReturnQueries
 from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.entities.order_return import ReturnStatus
+from commerce_agent.domain.services.orders.return_progress import return_progress
 from commerce_agent.domain.value_objects.ids import MessageId, ReturnId
 from gateway.crm.dependencies import Service
-from gateway.domain.entities.api_key import Right, Scope
+from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.orders.pages import without_hidden_chat
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
@@ -67,7 +68,7 @@ async def return_page(
         amounts=await returns.quote(tenant, return_id),
         photos=await return_queries.photo_paths(tenant, return_id, view.caller.viewer),
         policy=await returns.policy(tenant),
-        may_refund=view.caller.has_right(Right.REFUND),
+        progress=return_progress(found, original.order, view.caller.order_rights),
     )
 
 

@@ -78,12 +78,6 @@ document.addEventListener("click", async (event) => {
     history.pushState(null, "", link.pathname + location.search);
 });
 
-// Captured, so that the menu has closed before its entry moves the focus.
-document.addEventListener(
-  "click",
-  ({ target }) => target.closest(".menu .button")?.closest(":popover-open")?.hidePopover(),
-  true,
-);
 document.addEventListener("back", (event) => closePanel() && event.preventDefault());
 document.addEventListener("focusin", ({ target }) => target.id === "close-why" && holdBack());
 

@@ -43,3 +43,10 @@ document.addEventListener("htmx:confirm", (event) => {
   const label = control.dataset.confirmLabel || ownLabel || t("Continue");
   ask(ctx.confirm, label).then((agreed) => (agreed ? issueRequest() : dropRequest()));
 });
+
+// Captured, so that the menu has closed before its entry moves the focus.
+document.addEventListener(
+  "click",
+  ({ target }) => target.closest(".menu .button")?.closest(":popover-open")?.hidePopover(),
+  true,
+);
