@@ -165,6 +165,7 @@ class Shop:
             delivery={"address": word},
             note=word,
             tracking=word,
+            terms={"earlier_parcels": {word: {"amount": 0}}},
             requested={"request": {"words": word}, "at": utc_now().isoformat()},
             called_off=reason | {"at": utc_now().isoformat()},
             write_offs=[reason | {"kind": "waived", "amount": 0, "at": utc_now().isoformat()}],

@@ -93,9 +93,10 @@ async def test_two_unpaid_orders_never_wait_for_the_same_transfer(clothes):
     await clothes.must("PUT", "/payment-methods", methods)
     order, other = await clothes.placed(), await clothes.placed((M, 2))
     difference = other["total"]["amount"] - order["total"]["amount"]
-    await clothes.set_variant(L, price=rupiah(difference))
+    await clothes.set_variant("KEBAYA-M", price=rupiah(difference))
+    added = clothes.item("KEBAYA-M")
 
-    assert (await clothes.refusal(order, clothes.item(L)))["data"]["reason"] == "amount_taken"
+    assert (await clothes.refusal(order, added))["data"]["reason"] == "amount_taken"
     await clothes.pay(other)
 
-    assert (await clothes.correct(order, clothes.item(L)))["order"]["total"] == other["total"]
+    assert (await clothes.correct(order, added))["order"]["total"] == other["total"]

@@ -67,9 +67,9 @@ async def test_a_size_swap_keeps_the_agreed_price_after_a_price_rise(clothes):
 
 
 async def test_a_dearer_order_waits_for_the_rest(clothes):
+    await clothes.set_variant(L, price=rupiah(130_000))
     order = await clothes.paid()
     news, path = await clothes.chats(order), f"/orders/{order['id']}"
-    await clothes.set_variant(L, price=rupiah(130_000))
 
     dearer = (await clothes.correct(order, clothes.line(M, becomes=L)))["order"]
 
@@ -99,7 +99,7 @@ async def test_a_cheaper_order_leaves_money_that_can_be_refunded(clothes):
     assert await clothes.open_tickets() == []
 
 
-async def test_a_discount_does_not_grow_and_tax_keeps_its_rate(clothes):
+async def test_a_percentage_follows_the_items_and_tax_keeps_its_rate(clothes):
     await clothes.must("PUT", "/tax", {"name": "PPN", "percent": 10})
     voucher = {"code": "HEMAT", "percent_off": 10, "min_spend": rupiah(200_000)}
     await clothes.must("POST", "/vouchers", voucher)
@@ -110,7 +110,7 @@ async def test_a_discount_does_not_grow_and_tax_keeps_its_rate(clothes):
     assert await clothes.order(order) == order
     smaller = (await clothes.correct(order, clothes.line(M, 1)))["order"]
 
-    assert charges(larger) == charges(order) | {"discount": -20_000, "tax": 28_000}
+    assert charges(larger) == charges(order) | {"discount": -30_000, "tax": 27_000}
     assert (charges(smaller).get("discount"), charges(smaller)["tax"]) == (None, 10_000)
 
 

@@ -13,12 +13,12 @@ from commerce_agent.domain.services.customer_texts.orders import placed_text, re
 from commerce_agent.domain.services.delivery.schedule import TimeNotAvailable, check_time
 from commerce_agent.domain.services.orders.changes import start_change
 from commerce_agent.domain.services.orders.terms import ready_day
-from commerce_agent.domain.services.payments.deposits import deposit_for
+from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
 from commerce_agent.domain.services.pricing import PriceTerms
 from commerce_agent.domain.services.reply_check.check import check_reply
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
-from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Percent
@@ -171,4 +171,4 @@ def test_the_deposit_of_several_lines_is_rounded_once():
     order.lines *= 2
     rules = {order.lines[0].product_id: DepositRule(percent=50)}
 
-    assert deposit_for(order, 100_002, DepositSettings(), rules) == 50_001
+    assert DepositTerms(product_rules=rules).of(order.lines, 100_002, None) == 50_001

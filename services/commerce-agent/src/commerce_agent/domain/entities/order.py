@@ -142,8 +142,7 @@ class Order(Basket, Fulfilment):
         self.lines, self.delivery, self.note, self.ready = to.lines, to.delivery, to.note, to.ready
         self.charges, self.included_charges = to.charges, to.included_charges
         self.adjustments, self.refunds, self.corrected_at = to.adjustments, to.refunds, at
-        if self.deposit >= self.total.amount:
-            self.deposit = 0
+        self.deposit, self.terms = to.deposit, to.terms
         if self.status.is_paid and self.total.amount > previous.amount:
             self.status, self.collect_later = OrderStatus.CONFIRMED, False
             self.due_at = self.rest_asked_at = None

@@ -1,40 +1,49 @@
-"""The one formula for an order's total. All of its charges are calculated here.
+"""The one formula for an order's total. Placing, correcting and exchanging all use `price_on`.
 
 total = subtotal - discounts + shipping - shipping discount + service + added tax
         + payment fee + unique amount + rounding
 """
 
-from collections.abc import Iterable, Sequence
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
+from fractions import Fraction
 
 from commerce_agent.domain.entities.orders.line import OrderLine
-from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
+from commerce_agent.domain.services.catalogue.line_prices import units_by_product
+from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, price_lines
+from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
-from commerce_agent.domain.value_objects.pricing import Adjustments, TaxRule, divide_half_up
-from shared.kernel.errors import Detail, Invalid
+from commerce_agent.domain.value_objects.orders.shipping_rule import (
+    MAX_FEE,
+    MAX_TIERS,
+    BadShippingRule,
+    DistanceTier,
+    LocationNeeded,
+    ShippingRule,
+    TooFar,
+)
+from commerce_agent.domain.value_objects.orders.terms import KeptDiscount, ParcelFee
+from commerce_agent.domain.value_objects.pricing import (
+    Adjustments,
+    Percent,
+    TaxRule,
+    divide_half_up,
+)
 from shared.kernel.money import Money
 
-MAX_TIERS = 20
-MAX_FEE = 10**9
-"""In minor units."""
-
-
-class BadShippingRule(Invalid):
-    code = "bad_shipping_rule"
-    message = "The shipping rule is not valid."
-
-
-class LocationNeeded(Invalid):
-    code = "location_needed"
-    message = "The shop charges shipping by distance, so the delivery location is required."
-
-
-class TooFar(Invalid):
-    """``data['kilometres']`` is the shop's maximum distance."""
-
-    code = "too_far"
-    message = "The address is outside the shop's delivery range."
+__all__ = [
+    "MAX_FEE",
+    "MAX_TIERS",
+    "BadShippingRule",
+    "DistanceTier",
+    "LocationNeeded",
+    "ShippingRule",
+    "TooFar",
+]
 
 
 class ChargeKind(StrEnum):
@@ -60,87 +69,9 @@ class Charge:
     """An optional label, such as a voucher code."""
 
 
-@dataclass(frozen=True, slots=True)
-class DistanceTier:
-    """The fee, in minor units, for distances up to ``kilometres``."""
-
-    kilometres: float
-    fee: int
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ShippingRule:
-    """A shop's shipping fees, in minor units of its currency.
-
-    The fee is flat unless there are tiers. Tiers go by distance from ``origin``, and the last is
-    the delivery range. Raises `BadShippingRule`.
-    """
-
-    flat_fee: int = 0
-    tiers: tuple[DistanceTier, ...] = ()
-    origin: Location | None = None
-    free_from: int | None = None
-    """The subtotal from which shipping is free."""
-    pick_up: bool = True
-    """True if customers may pick up their orders."""
-    service_fee: int = 0
-    """Added to every order."""
-    free_by_choice: bool = False
-    """True if the shop chose to have no fee, which is also the default. It changes no price."""
-    delivers: bool = True
-    """False if orders can only be picked up, unless staff set a fee for one."""
-
-    def __post_init__(self) -> None:
-        if not (self.delivers or self.pick_up):
-            raise BadShippingRule("a shop that does not deliver must offer pick-up")
-        fees = [self.flat_fee, self.service_fee, *(tier.fee for tier in self.tiers)]
-        if any(not 0 <= fee <= MAX_FEE for fee in fees):
-            raise BadShippingRule("a fee must be between 0 and one billion")
-        if self.free_from is not None and self.free_from < 0:
-            raise BadShippingRule("free_from must not be negative")
-        if len(self.tiers) > MAX_TIERS:
-            raise BadShippingRule(Detail("at most %(limit)s tiers", limit=MAX_TIERS))
-        distances = [tier.kilometres for tier in self.tiers]
-        if any(not 0 < distance <= 20_000 for distance in distances) or distances != sorted(
-            set(distances)
-        ):
-            raise BadShippingRule(
-                "tier distances must be positive, increasing and at most 20 000 km"
-            )
-        if self.tiers and self.origin is None:
-            raise BadShippingRule("distance tiers need an origin")
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PriceTerms:
-    """What an order's price depends on beyond the order and the `ShippingRule`, in minor units."""
-
-    tax: TaxRule = field(default_factory=TaxRule)
-    shipping_fee: int | None = None
-    """A zone's or a courier's fee. It replaces the rule's flat or distance fee."""
-    shipping_label: str = ""
-    payment_fee: int = 0
-    payment_label: str = ""
-    unique_amount: int = 0
-    round_to: int = 0
-    """The total becomes the nearest multiple of this, but never zero."""
-    deposit: int = 0
-    """What is paid in advance, without the unique amount."""
-    ready: ReadyDay | None = None
-
-
-NO_TERMS = PriceTerms()
-_REPRICED = (
-    ChargeKind.DISCOUNT,
-    ChargeKind.SHIPPING,
-    ChargeKind.SHIPPING_DISCOUNT,
-    ChargeKind.ROUNDING,
-)
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Bill:
-    """An order's non-zero charges, in the order in which they are shown."""
+    """An order's priced lines, and its non-zero charges in the order in which they are shown."""
 
     subtotal: Money
     charges: tuple[Charge, ...]
@@ -148,10 +79,115 @@ class Bill:
     """Tax and service charge that the prices already contain."""
     deposit: int = 0
     """The first payment, which has the unique amount; zero if it is the total."""
+    lines: tuple[OrderLine, ...] = ()
 
     @property
     def total(self) -> Money:
         return total(self.subtotal, self.charges)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PriceTerms:
+    """All that a price depends on beyond the lines and `Adjustments`, in minor units.
+
+    An order stores them as JSON, so a new field needs a default that changes no price.
+    """
+
+    sheets: tuple[PriceSheet, ...] = ()
+    """The prices when it was placed, then those of what each correction added."""
+    tax: TaxRule = field(default_factory=TaxRule)
+    service_fee: int = 0
+    shipping_fee: int | None = None
+    """The parcel's fee unless shipping is free; ``None`` while it is not known."""
+    shipping_label: str = ""
+    free_from: int | None = None
+    payment_fee: int = 0
+    payment_rate: Percent = field(default_factory=Percent)
+    min_payment_fee: int = 0
+    """What the courier charges for collecting the cash."""
+    payment_label: str = ""
+    unique_amount: int = 0
+    round_to: int = 0
+    """The total becomes the nearest multiple of this, but never zero."""
+    deposit: DepositTerms = field(default_factory=DepositTerms)
+    kept_discount: KeptDiscount | None = None
+    """A replacement has this in place of a voucher and staff's discount."""
+    agreed: Bill | None = None
+    """A bill that these terms may not give, such as an earlier release's. Its goods keep it."""
+    earlier_parcels: Mapping[str, ParcelFee] = field(default_factory=dict)
+    """The fees from before each correction, so that undoing one needs no new fee."""
+    ready: ReadyDay | None = None
+
+    def under(self, rule: ShippingRule, delivery: Delivery, given: Adjustments) -> "PriceTerms":
+        """Add a shop's rule. A zone's or a courier's fee replaces its own. Raises as `price`."""
+        fee = self.shipping_fee
+        if delivery.method is DeliveryMethod.PICK_UP:
+            if not rule.pick_up:
+                raise BadShippingRule("this shop does not offer pick-up")
+            fee = 0
+        elif fee is None and given.shipping_fee is None:
+            fee = rule.fee_to(delivery.location)
+        return replace(
+            self, shipping_fee=fee, free_from=rule.free_from, service_fee=rule.service_fee
+        )
+
+    def ships_free(self, subtotal: Money) -> bool:
+        return self.free_from is not None and subtotal.amount >= self.free_from
+
+    def shipping(self, subtotal: Money, adjustments: Adjustments) -> Charge:
+        """Return the shipping charge. A fee that staff set is never free."""
+        fee = 0 if self.ships_free(subtotal) else self.shipping_fee or 0
+        if adjustments.shipping_fee is not None:
+            fee = adjustments.shipping_fee.amount
+        return Charge(ChargeKind.SHIPPING, Money(fee, subtotal.currency), self.shipping_label)
+
+
+NO_TERMS = PriceTerms()
+
+
+def price_on(terms: PriceTerms, lines: Sequence[OrderLine], adjustments: Adjustments) -> Bill:
+    """Price at least one line on the given terms, and calculate the bill.
+
+    An order with nothing to pay gets no payment fee and no unique amount.
+    """
+    lines, agreed = price_lines(lines, terms.sheets), terms.agreed
+    if agreed is not None:
+        lines = _at_agreed_prices(lines, agreed.lines)
+    currency = lines[0].amount.currency
+    subtotal = sum((each.amount for each in lines), Money(0, currency))
+    shipping = terms.shipping(subtotal, adjustments)
+    sent = _non_zero(shipping, *_shipping_discount(shipping.amount, lines, adjustments))
+    if agreed is not None and _goods(lines) == _goods(agreed.lines):
+        return _with_shipping(replace(agreed, lines=lines), sent)
+    off = discounts(lines, adjustments)
+    if terms.kept_discount is not None:
+        kept = sum(map(terms.kept_discount.off, lines), Fraction(0))
+        off = (
+            Charge(ChargeKind.DISCOUNT, Money(-divide_half_up(*kept.as_integer_ratio()), currency)),
+        )
+    taxes = tax_charges(terms.tax, terms.tax.service_and_tax(total(subtotal, off).amount), currency)
+    found = [
+        *off,
+        *sent,
+        Charge(ChargeKind.SERVICE, Money(terms.service_fee, currency)),
+        *(() if terms.tax.included else taxes),
+    ]
+    if due := total(subtotal, found).amount:
+        fee = max(rated_fee(terms.payment_fee, terms.payment_rate, due), terms.min_payment_fee)
+        found += [
+            Charge(ChargeKind.PAYMENT_FEE, Money(fee, currency), terms.payment_label),
+            Charge(ChargeKind.UNIQUE_AMOUNT, Money(terms.unique_amount, currency)),
+            Charge(ChargeKind.ROUNDING, Money(_rounding(due + fee, terms.round_to), currency)),
+        ]
+    deposit = terms.deposit.of(lines, due, adjustments.deposit)
+    is_part = 0 < deposit < min(due, total(subtotal, found).amount - terms.unique_amount)
+    return Bill(
+        lines=lines,
+        subtotal=subtotal,
+        charges=_non_zero(*found),
+        included=taxes if terms.tax.included else (),
+        deposit=deposit + terms.unique_amount if is_part else 0,
+    )
 
 
 def price(
@@ -161,83 +197,27 @@ def price(
     adjustments: Adjustments,
     terms: PriceTerms = NO_TERMS,
 ) -> Bill:
-    """Calculate the bill for at least one line.
-
-    An order with nothing to pay gets no payment fee and no unique amount.
+    """Do as `price_on`, under a shop's shipping rule.
 
     Raises:
         BadShippingRule: the shop does not offer pick-up.
         LocationNeeded, TooFar: the fee depends on a distance that is unknown or out of range.
     """
-    currency = lines[0].amount.currency
-    subtotal = sum((each.amount for each in lines), Money(0, currency))
-    off = discounts(lines, adjustments)
-    shipping = _shipping_charge(subtotal, delivery, rule, adjustments, terms)
-    taxes = _taxes(total(subtotal, off), terms.tax)
-    found = [
-        *off,
-        shipping,
-        *_shipping_discount(shipping.amount, lines, adjustments),
-        Charge(ChargeKind.SERVICE, Money(rule.service_fee, currency)),
-        *(() if terms.tax.included else taxes),
-    ]
-    if before_payment := total(subtotal, found).amount:
-        rounding = _rounding(before_payment + terms.payment_fee, terms.round_to)
-        found += [
-            Charge(ChargeKind.PAYMENT_FEE, Money(terms.payment_fee, currency), terms.payment_label),
-            Charge(ChargeKind.UNIQUE_AMOUNT, Money(terms.unique_amount, currency)),
-            Charge(ChargeKind.ROUNDING, Money(rounding, currency)),
-        ]
-    deposit = terms.deposit + terms.unique_amount
-    is_part = terms.deposit and deposit < total(subtotal, found).amount
-    return Bill(
-        subtotal=subtotal,
-        charges=_non_zero(*found),
-        included=taxes if terms.tax.included else (),
-        deposit=deposit if is_part and terms.deposit < before_payment else 0,
-    )
+    if delivery.method is DeliveryMethod.PICK_UP:
+        adjustments = replace(adjustments, shipping_fee=None)
+    return price_on(terms.under(rule, delivery, adjustments), lines, adjustments)
 
 
-def price_again(
-    agreed: Bill,
-    lines: Sequence[OrderLine],
-    shipping: Charge,
-    adjustments: Adjustments,
-    terms: PriceTerms,
-) -> Bill:
-    """Calculate a placed order's bill for corrected lines and shipping.
+def rated_fee(fee: int, rate: Percent, amount: int) -> int:
+    """Return a fixed fee plus a share of an amount."""
+    return min(fee + rate.of(amount), MAX_FEE)
 
-    No discount grows. Flat fees and the unique amount stay, and so do the tax rates that it had.
-    """
-    currency = agreed.subtotal.currency
-    subtotal = sum((each.amount for each in lines), Money(0, currency))
-    was_off = [each for each in agreed.charges if each.kind is ChargeKind.DISCOUNT]
-    off = _capped(discounts(lines, adjustments), agreed.charges)
-    was_taxed = agreed.included or tuple(filter(_is_rated, agreed.charges))
-    goods, was_goods = total(subtotal, off), total(agreed.subtotal, was_off)
-    is_included = bool(agreed.included) if was_taxed else terms.tax.included
-    if _taxes(was_goods, terms.tax) == was_taxed and is_included == terms.tax.included:
-        taxes = _taxes(goods, terms.tax)
-    else:  # the shop has changed its rates since
-        taxes = tuple(_scaled(each, goods.amount, was_goods.amount) for each in was_taxed)
-    kept = [each for each in agreed.charges if each.kind not in _REPRICED and not _is_rated(each)]
-    found = [
-        *off,
-        shipping,
-        *_capped(_shipping_discount(shipping.amount, lines, adjustments), agreed.charges),
-        *(each for each in kept if each.kind is ChargeKind.SERVICE),
-        *(() if is_included else taxes),
-        *(each for each in kept if each.kind is not ChargeKind.SERVICE),
-    ]
-    unrounded, rounding = total(subtotal, found).amount, sum_of(agreed.charges, ChargeKind.ROUNDING)
-    if terms.round_to and unrounded + rounding != agreed.total.amount:
-        rounding = _rounding(max(unrounded, 0), terms.round_to)
-    found.append(Charge(ChargeKind.ROUNDING, Money(rounding, currency)))
-    is_same = set(_non_zero(*found)) == set(agreed.charges)
-    return Bill(
-        subtotal=subtotal,
-        charges=agreed.charges if is_same else _non_zero(*found),
-        included=taxes if is_included else (),
+
+def tax_charges(rule: TaxRule, amounts: tuple[int, int], currency: str) -> tuple[Charge, ...]:
+    """Label a service charge and a tax with their rates."""
+    return _non_zero(
+        Charge(ChargeKind.SERVICE, Money(amounts[0], currency), str(rule.service_rate)),
+        Charge(ChargeKind.TAX, Money(amounts[1], currency), rule.label),
     )
 
 
@@ -260,7 +240,7 @@ def discounts(lines: Sequence[OrderLine], adjustments: Adjustments) -> tuple[Cha
 def charges(subtotal: Money, delivery: Delivery, rule: ShippingRule) -> tuple[Charge, ...]:
     """Calculate the non-zero charges of the rule alone. Raises as `price` does."""
     return _non_zero(
-        _shipping_charge(subtotal, delivery, rule, Adjustments(), NO_TERMS),
+        NO_TERMS.under(rule, delivery, Adjustments()).shipping(subtotal, Adjustments()),
         Charge(ChargeKind.SERVICE, Money(rule.service_fee, subtotal.currency)),
     )
 
@@ -298,46 +278,44 @@ def _rounding(amount: int, step: int) -> int:
     return rounded - amount if rounded else 0
 
 
-def _capped(off: Iterable[Charge], agreed: Sequence[Charge]) -> list[Charge]:
-    """Limit each discount to what it took off the agreed bill."""
-    caps = {(each.kind, each.label): each.amount.amount for each in agreed}
-    amounts = ((e, max(e.amount.amount, caps.get((e.kind, e.label), 0))) for e in off)
-    return [replace(each, amount=replace(each.amount, amount=amount)) for each, amount in amounts]
+def _at_agreed_prices(
+    lines: Sequence[OrderLine], agreed: Sequence[OrderLine]
+) -> tuple[OrderLine, ...]:
+    """Keep the prices of each product that has its agreed quantity, also in another size."""
+    has, had = units_by_product(lines), units_by_product(agreed)
+    kept = [each for each in agreed if has[each.product_id] == had[each.product_id]]
+
+    def priced(line: OrderLine) -> OrderLine:
+        if same := next((each for each in kept if each.id == line.id), None):
+            return replace(same, quantity=line.quantity)
+        for old in kept:
+            if (old.product_id, old.list_price) == (line.product_id, line.list_price):
+                price = line.regular_unit_price + Money(-old.saving, line.amount.currency)
+                return replace(line, unit_price=price, price_kind=old.price_kind, saving=old.saving)
+        return line
+
+    return tuple(map(priced, lines))
 
 
-def _is_rated(charge: Charge) -> bool:
-    """Tell the tax and the percentage service charge from the flat one, which has no label."""
-    return charge.kind in (ChargeKind.TAX, ChargeKind.SERVICE) and bool(charge.label)
+def _goods(lines: Iterable[OrderLine]) -> Counter[ProductId]:
+    amounts: Counter[ProductId] = Counter()
+    for line in lines:
+        amounts[line.product_id] += line.amount.amount
+    return amounts
 
 
-def _scaled(charge: Charge, new: int, old: int) -> Charge:
-    amount = divide_half_up(charge.amount.amount * new, old)
-    return replace(charge, amount=replace(charge.amount, amount=amount))
+def _with_shipping(bill: Bill, sent: Sequence[Charge]) -> Bill:
+    """Replace a bill's shipping and the discount on it, unless the shipping is the same."""
+    if [each for each in bill.charges if each.kind is ChargeKind.SHIPPING] == list(sent[:1]):
+        return bill
+    kinds = (ChargeKind.DISCOUNT, ChargeKind.SHIPPING, ChargeKind.SHIPPING_DISCOUNT)
+    off = (each for each in bill.charges if each.kind is ChargeKind.DISCOUNT)
+    bill = replace(bill, charges=(*off, *sent, *(e for e in bill.charges if e.kind not in kinds)))
+    return bill if bill.deposit < bill.total.amount else replace(bill, deposit=0)
 
 
 def _non_zero(*found: Charge) -> tuple[Charge, ...]:
     return tuple(each for each in found if each.amount.amount)
-
-
-def _shipping_charge(
-    subtotal: Money,
-    delivery: Delivery,
-    rule: ShippingRule,
-    adjustments: Adjustments,
-    terms: PriceTerms,
-) -> Charge:
-    """Take the fee from staff, else from the quote, else from the rule."""
-    if delivery.method is DeliveryMethod.PICK_UP:
-        if not rule.pick_up:
-            raise BadShippingRule("this shop does not offer pick-up")
-        fee = 0
-    elif adjustments.shipping_fee is not None:
-        fee = adjustments.shipping_fee.amount
-    else:
-        fee = _by_rule(delivery, rule) if terms.shipping_fee is None else terms.shipping_fee
-        if rule.free_from is not None and subtotal.amount >= rule.free_from:
-            fee = 0
-    return Charge(ChargeKind.SHIPPING, Money(fee, subtotal.currency), terms.shipping_label)
 
 
 def _shipping_discount(
@@ -348,25 +326,3 @@ def _shipping_discount(
         return ()
     off = Money(-voucher.discount.off(fee.amount), fee.currency)
     return (Charge(ChargeKind.SHIPPING_DISCOUNT, off, voucher.code),)
-
-
-def _taxes(goods: Money, rule: TaxRule) -> tuple[Charge, ...]:
-    service, tax = rule.service_and_tax(goods.amount)
-    return _non_zero(
-        Charge(ChargeKind.SERVICE, Money(service, goods.currency), str(rule.service_rate)),
-        Charge(ChargeKind.TAX, Money(tax, goods.currency), rule.label),
-    )
-
-
-def _by_rule(delivery: Delivery, rule: ShippingRule) -> int:
-    return _by_distance(delivery, rule) if rule.tiers else rule.flat_fee
-
-
-def _by_distance(delivery: Delivery, rule: ShippingRule) -> int:
-    if delivery.location is None or rule.origin is None:
-        raise LocationNeeded
-    metres = rule.origin.metres_to(delivery.location)
-    for tier in rule.tiers:
-        if metres <= tier.kilometres * 1000:
-            return tier.fee
-    raise TooFar(kilometres=rule.tiers[-1].kilometres)

@@ -4,6 +4,7 @@ Every split hands out whole minor units that add up exactly, so a series of refu
 order's total, tax and discount to the last unit.
 """
 
+import math
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -18,19 +19,9 @@ from commerce_agent.domain.value_objects.pricing import (
     RefundItems,
     Refunds,
     Share,
+    allocate,
     divide_half_up,
 )
-
-
-def allocate(amount: int, weights: Sequence[int]) -> list[int]:
-    """Split an amount in proportion to the weights, by largest remainder."""
-    whole = sum(weights) or 1
-    exact = [divmod(amount * weight, whole) for weight in weights]
-    parts = [part for part, _ in exact]
-    by_remainder = sorted(range(len(parts)), key=lambda index: -exact[index][1])
-    for index in by_remainder[: amount - sum(parts)]:
-        parts[index] += 1
-    return parts
 
 
 def paid_shares(order: Order) -> list[Share]:
@@ -202,6 +193,9 @@ def _after_discounts(order: Order) -> list[int]:
             price if terms is None or terms.covers(line) else 0
             for line, price in zip(order.lines, left, strict=True)
         ]
+        if kept := order.terms.kept_discount:
+            weights = [math.ceil(kept.off(each)) for each in order.lines]
+            weights = weights if sum(weights) >= -charge.amount.amount else left
         left = _minus(left, allocate(-charge.amount.amount, weights))
     return left
 

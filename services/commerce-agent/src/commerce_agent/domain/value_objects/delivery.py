@@ -126,6 +126,11 @@ class Delivery:
         if self.scheduled_for is not None and not 2000 <= self.scheduled_for.year < 3000:
             raise BadDelivery("the year of scheduled_for is not valid")
 
+    @property
+    def courier_cod_fee(self) -> int:
+        """What the quoted courier charges for collecting cash."""
+        return (self.quote.cod_fee or 0) if self.quote else 0
+
     def agreed_details(self) -> list[object]:
         """List what a recap's hash covers beyond the address. Empty if there is nothing."""
         details: list[object] = [

@@ -8,7 +8,7 @@ from enum import StrEnum
 from typing import Final
 
 from commerce_agent.domain.services.delivery.rules import Area
-from commerce_agent.domain.services.pricing import MAX_FEE
+from commerce_agent.domain.services.pricing import MAX_FEE, rated_fee
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.deposits import DepositSettings
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -301,13 +301,13 @@ class PaymentSettings:
 
     def for_order(self, delivery: Delivery | None, total: Money) -> "PaymentSettings":
         """Return the settings with one order's COD fee as a fixed amount. ``total`` excludes it."""
-        fee = min(self.cod.fee + self.cod.rate.of(total.amount), MAX_FEE)
+        fee = rated_fee(self.cod.fee, self.cod.rate, total.amount)
         cod = replace(self.cod, fee=fee, rate=Percent())
         return replace(self, cod=cod).with_courier_fee(delivery)
 
     def with_courier_fee(self, delivery: Delivery | None) -> "PaymentSettings":
         """Raise the COD fee to what the delivery's courier charges for collecting the cash."""
-        fee = (delivery.quote.cod_fee or 0) if delivery and delivery.quote else 0
+        fee = delivery.courier_cod_fee if delivery else 0
         return replace(self, cod=replace(self.cod, fee=fee)) if fee > self.cod.fee else self
 
     def fee(self, method: PaymentMethod | None) -> int:

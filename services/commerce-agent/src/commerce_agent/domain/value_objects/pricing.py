@@ -66,6 +66,17 @@ def divide_half_up(dividend: int, divisor: int) -> int:
     return (2 * dividend + divisor) // (2 * divisor)
 
 
+def allocate(amount: int, weights: Sequence[int]) -> list[int]:
+    """Split an amount in proportion to the weights, by largest remainder."""
+    whole = sum(weights) or 1
+    exact = [divmod(amount * weight, whole) for weight in weights]
+    parts = [part for part, _ in exact]
+    by_remainder = sorted(range(len(parts)), key=lambda index: -exact[index][1])
+    for index in by_remainder[: amount - sum(parts)]:
+        parts[index] += 1
+    return parts
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TaxRule:
     """Tax and service charge on the goods after discounts. Raises `BadText`.

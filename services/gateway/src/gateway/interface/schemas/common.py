@@ -2,10 +2,17 @@
 
 import re
 from collections.abc import Callable, Container
-from typing import Annotated, Any, ClassVar, Generic, Literal, TypeVar
+from typing import Annotated, Any, ClassVar, Generic, Literal, Self, TypeVar
 
 from fastapi import Depends, Header, Query, Response
-from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_validator
+from pydantic import (
+    BaseModel,
+    BeforeValidator,
+    ConfigDict,
+    Field,
+    ModelWrapValidatorHandler,
+    model_validator,
+)
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
@@ -79,6 +86,14 @@ class MoneyAmount(BaseModel):
 
     amount: int = Field(strict=True, ge=0, le=10**12)
     currency: str = Field(pattern=r"^[A-Z]{3}$", examples=["IDR"])
+
+    @model_validator(mode="wrap")
+    @classmethod
+    def _show_any_money(cls, value: object, validate: ModelWrapValidatorHandler[Self]) -> Self:
+        """Limit only input: an earlier release stored larger orders, and sums have no limit."""
+        if isinstance(value, Money) and cls is MoneyAmount:
+            return cls.model_construct(amount=value.amount, currency=value.currency)
+        return validate(value)
 
     def money(self) -> Money:
         return Money(self.amount, self.currency)

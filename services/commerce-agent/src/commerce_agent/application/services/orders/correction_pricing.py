@@ -5,7 +5,8 @@ from datetime import datetime
 from typing import Final
 
 from commerce_agent.application.services.delivery import add_shipping_terms, weigh
-from commerce_agent.application.services.orders.items import corrected_lines, products_in
+from commerce_agent.application.services.order_terms import products_in, terms_of
+from commerce_agent.application.services.orders.items import corrected_lines
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
@@ -24,20 +25,19 @@ from commerce_agent.domain.services.orders.corrections import corrected_delivery
 from commerce_agent.domain.services.orders.terms import ready_day
 from commerce_agent.domain.services.pricing import (
     NO_TERMS,
-    Bill,
-    Charge,
     ChargeKind,
-    PriceTerms,
-    price_again,
+    price_on,
+    sum_of,
 )
 from commerce_agent.domain.services.staff_adjustments import NotShipped
 from commerce_agent.domain.value_objects.delivery import Delivery, ShippingQuote
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
-from commerce_agent.domain.value_objects.pricing import Refunds, StaffShippingFee
+from commerce_agent.domain.value_objects.orders.terms import ParcelFee
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT, Refunds, StaffShippingFee
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
-from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,21 +62,22 @@ async def corrected_order(
     *,
     at: datetime,
 ) -> Order:
-    """Return a copy of the order with the request applied and priced.
+    """Return a copy of the order with the request applied, priced on the order's terms.
 
     Raises:
         ShippingQuoteNeeded: it needs a new ``quote``, for the parcel of `unpriced_parcel`.
+        OrderTooLarge: its total would exceed the limit.
         NotShipped: a fee is set for a pick-up.
         And as `corrected_delivery`, `corrected_lines` and `add_shipping_terms` do.
     """
     tenant, after = await uow.tenants.get(order.tenant_id), await _unpriced(uow, order, request)
     await _schedule(uow, tenant, order, after, at)
-    shipping = await _shipping(uow, tenant, order, after, choice, quote, at)
-    step = tenant.payment_settings.cash_rounding if order.is_paid_at_hand_over else 0
-    agreed = Bill(subtotal=order.subtotal, charges=order.charges, included=order.included_charges)
-    terms = PriceTerms(tax=tenant.tax, round_to=step)
-    bill = price_again(agreed, after.lines, shipping, after.adjustments, terms)
-    after.charges, after.included_charges = bill.charges, bill.included
+    await _ship(uow, tenant, order, after, choice, quote, at)
+    bill = price_on(after.terms, after.lines, after.adjustments)
+    # An earlier release placed orders of any size. They can be corrected, but not grow.
+    after.take_bill(
+        bill, after.terms, limit=max(MAX_AMOUNT, order.total.amount, order.subtotal.amount)
+    )
     return after
 
 
@@ -103,9 +104,12 @@ async def _unpriced(uow: UnitOfWork, order: Order, request: CorrectionRequest) -
     if delivery.address != old and (delivery.location or not is_out_of_town(old, tenant.delivery)):
         address = with_home_city(delivery, tenant.delivery, tenant.selling.shipping).address
         delivery = corrected_delivery(order, replace(request, address=address))
-    after = replace(
-        order, delivery=delivery, lines=await corrected_lines(uow, order, request.items)
-    )
+    lines = await corrected_lines(uow, order, request.items)
+    after = replace(order, delivery=delivery, terms=await terms_of(uow, order, lines))
+    after.lines = price_on(after.terms, lines, order.adjustments).lines
+    lapsed = None if order.used_voucher else order.adjustments.voucher
+    if lapsed and await uow.vouchers.find(lapsed.id) is None:  # an unused one can be deleted
+        after.adjustments = replace(order.adjustments, voucher=None)
     after.refunds = order.refunds.moved(order.lines, after.lines)
     if request.note is not None:
         after.note = optional_line(request.note, field="note", longest=limits.ORDER_NOTE)
@@ -134,7 +138,7 @@ async def _schedule(
         after.delivery = replace(after.delivery, scheduled_for=time.astimezone(hours.zone))
 
 
-async def _shipping(
+async def _ship(
     uow: UnitOfWork,
     tenant: Tenant,
     order: Order,
@@ -142,35 +146,82 @@ async def _shipping(
     choice: ShippingChoice,
     quote: ShippingQuote | None,
     at: datetime,
-) -> Charge:
-    """Return the shipping charge, and give ``after`` the quote and staff's fee that go with it."""
+) -> None:
+    """Give ``after`` the shipping fee of its parcel, with the quote and staff's fee."""
+    assert order.delivery is not None
     assert after.delivery is not None
-    charge, had = _shipping_of(order.charges, order.currency), after.delivery.quote
     if order.is_pick_up:
         if choice.fee or choice.service:
             raise NotShipped
-        return charge
-    basket, is_decided = _as_basket(after), choice.fee or choice.keeps_fee
-    grams, is_other_service = (
-        await weigh(uow, basket.lines),
-        choice.service not in ("", had and had.code),
+        return
+    terms, had = after.terms, order.delivery.quote
+    fee = ParcelFee(
+        amount=terms.shipping_fee,
+        label=terms.shipping_label,
+        quote=had,
+        by_staff=order.adjustments.shipping_fee,
     )
-    if not is_decided and (is_other_service or await _needs_new_fee(uow, tenant, order, after)):
-        assert basket.delivery is not None
-        basket.delivery = replace(basket.delivery, quote=quote)
-        terms = await add_shipping_terms(uow, basket, NO_TERMS, at=at)
-        after.delivery = replace(after.delivery, quote=basket.delivery.quote)
-        after.adjustments = basket.adjustments
-        return _shipping_of(basket.bill(tenant.selling.shipping, terms).charges, order.currency)
-    if choice.fee:
-        after.adjustments = replace(after.adjustments, shipping_fee=choice.fee)
-        charge = replace(charge, amount=Money(choice.fee.amount, order.currency))
+    old, new = await _parcel_key(uow, order), await _parcel_key(uow, after)
+    if old != new:
+        after.terms = replace(terms, earlier_parcels={**terms.earlier_parcels, old: fee})
     if had is not None:  # it still names the service to book
-        fee = choice.fee.amount if choice.fee else had.fee
-        grams = had.grams if after.lines == order.lines else grams
-        had = replace(had, address=after.delivery.address, grams=grams, fee=fee)
-        after.delivery = replace(after.delivery, quote=had)
-    return charge
+        grams = had.grams if after.lines == order.lines else await _grams(uow, after)
+        amount = choice.fee.amount if choice.fee else had.fee
+        fee = replace(
+            fee, quote=replace(had, address=after.delivery.address, grams=grams, fee=amount)
+        )
+    if choice.fee:
+        fee = replace(fee, by_staff=choice.fee)
+    elif choice.keeps_fee:
+        if terms.ships_free(after.subtotal) != terms.ships_free(order.subtotal):
+            fee = replace(fee, amount=sum_of(order.charges, ChargeKind.SHIPPING))
+            after.terms = replace(after.terms, free_from=None)
+    else:
+        is_other_service = choice.service not in ("", had and had.code)
+        found = None if is_other_service else fee
+        if found and await _needs_new_fee(uow, tenant, order, after):
+            found = terms.earlier_parcels.get(new)
+        # An earlier release did not store the fee of a parcel that went free.
+        if (
+            found
+            and found.amount is None
+            and not (found.by_staff or terms.ships_free(after.subtotal))
+        ):
+            found = None
+        fee = found or await _todays_fee(uow, tenant, after, quote, at)
+    _set_fee(after, fee)
+
+
+async def _todays_fee(
+    uow: UnitOfWork, tenant: Tenant, order: Order, quote: ShippingQuote | None, at: datetime
+) -> ParcelFee:
+    basket = _as_basket(order)
+    assert basket.delivery is not None
+    basket.delivery = replace(basket.delivery, quote=quote)
+    terms = await add_shipping_terms(uow, basket, NO_TERMS, at=at)
+    terms = terms.under(tenant.selling.shipping, basket.delivery, basket.adjustments)
+    return ParcelFee(
+        amount=terms.shipping_fee, label=terms.shipping_label, quote=basket.delivery.quote
+    )
+
+
+def _set_fee(order: Order, fee: ParcelFee) -> None:
+    assert order.delivery is not None
+    order.delivery = replace(order.delivery, quote=fee.quote)
+    order.adjustments = replace(order.adjustments, shipping_fee=fee.by_staff)
+    order.terms = replace(order.terms, shipping_fee=fee.amount, shipping_label=fee.label)
+    if order.terms.payment_label == PaymentMethod.COD.name:
+        order.terms = replace(order.terms, min_payment_fee=order.delivery.courier_cod_fee)
+
+
+async def _parcel_key(uow: UnitOfWork, order: Order) -> str:
+    assert order.delivery is not None
+    address, pin = order.delivery.address, order.delivery.location
+    return f"{await _grams(uow, order)} g, {pin and (pin.latitude, pin.longitude)}, {address}"
+
+
+async def _grams(uow: UnitOfWork, order: Order) -> int:
+    return await weigh(uow, order.refunds.remaining(order.lines))
 
 
 async def _needs_new_fee(uow: UnitOfWork, tenant: Tenant, order: Order, after: Order) -> bool:
@@ -178,10 +229,10 @@ async def _needs_new_fee(uow: UnitOfWork, tenant: Tenant, order: Order, after: O
     old, new = order.delivery, after.delivery
     assert old is not None
     assert new is not None
-    grams = new_grams = await weigh(uow, order.refunds.remaining(order.lines))
+    grams = new_grams = await _grams(uow, order)
     is_reweighed = units_by_product(after.lines) != units_by_product(order.lines)
-    if is_reweighed and order.adjustments.shipping_fee is None:
-        new_grams = await weigh(uow, after.refunds.remaining(after.lines))
+    if is_reweighed and not (order.adjustments.shipping_fee or order.adjustments.exchange_of):
+        new_grams = await _grams(uow, after)
     if (old.address, old.location, grams) == (new.address, new.location, new_grams):
         return False
     basis = _fee_basis(tenant, new, new_grams)
@@ -213,8 +264,3 @@ def _as_basket(order: Order) -> Order:
         delivery=replace(order.delivery, scheduled_for=None),
         adjustments=replace(order.adjustments, shipping_fee=None),
     )
-
-
-def _shipping_of(charges: tuple[Charge, ...], currency: str) -> Charge:
-    free = Charge(ChargeKind.SHIPPING, Money(0, currency))
-    return next((each for each in charges if each.kind is ChargeKind.SHIPPING), free)

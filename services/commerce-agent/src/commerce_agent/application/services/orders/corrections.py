@@ -24,6 +24,7 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_unapplied,
 )
 from commerce_agent.application.services.payments.rest import process_rest
+from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import check_task, correction_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
@@ -203,6 +204,8 @@ async def _apply(
     if (order.lines, order.charges) != (before.lines, before.charges):
         refit_refunds(order)
     await _move_stock(uow, before, order)
+    if order.used_voucher and not before.used_voucher:
+        await retake_voucher_use(uow, order, honour=True)
     for receipt, _ in await take_off(uow, order, surplus, actor=actor, at=at):
         await escalate_unapplied(uow, order, receipt)
     if order.total != before.total:

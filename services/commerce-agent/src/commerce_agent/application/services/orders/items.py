@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 
+from commerce_agent.application.services.order_terms import todays_sheet
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.order import (
@@ -17,7 +18,6 @@ from commerce_agent.domain.entities.order import (
 )
 from commerce_agent.domain.entities.orders.line import new_line
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.services.catalogue.line_prices import LowerPrices
 from commerce_agent.domain.services.catalogue.option_choice import (
     OptionRequest,
     OptionRequired,
@@ -27,7 +27,7 @@ from commerce_agent.domain.services.catalogue.option_choice import (
     requests_for,
 )
 from commerce_agent.domain.services.customer_texts.storefront import item_name, option_name
-from commerce_agent.domain.services.orders.corrections import agreed_lines
+from commerce_agent.domain.services.orders.corrections import merged_lines
 from commerce_agent.domain.services.orders.terms import require_minimums
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
@@ -82,19 +82,7 @@ async def max_units(uow: UnitOfWork, order: Order, product_id: ProductId) -> int
 
 async def price_basket(uow: UnitOfWork, order: Order) -> None:
     """Apply quantity prices and the customer's price list after a change to the lines."""
-    order.apply_prices(await _lower_prices(uow, order))
-
-
-async def products_in(uow: UnitOfWork, order: Order) -> dict[ProductId, Product]:
-    return {each.product_id: await uow.products.get(each.product_id) for each in order.lines}
-
-
-async def _lower_prices(uow: UnitOfWork, order: Order) -> LowerPrices:
-    products = await products_in(uow, order)
-    variants = [products[each.product_id].variant(each.variant_id) for each in order.lines]
-    steps = {each.id: each.quantity_prices for each in variants}
-    on_sale = {each.id: each.current_price for each in variants if each.running_sale}
-    return LowerPrices(steps, await uow.price_lists.prices_for(order.customer_id, steps), on_sale)
+    order.apply_prices((await todays_sheet(uow, order)).lower)
 
 
 async def reprice(uow: UnitOfWork, order: Order, *, at: datetime) -> tuple[PriceChange, ...]:
@@ -104,7 +92,7 @@ async def reprice(uow: UnitOfWork, order: Order, *, at: datetime) -> tuple[Price
         NotForSale: a line's variant or one of its options is no longer on sale.
         OptionRequired, TooManyOptions: the product's groups changed since the line was added.
     """
-    prices, options = {}, {}
+    options = {}
     for line in order.lines:
         product = await uow.products.get(line.product_id)
         variant = product.variant(line.variant_id)
@@ -112,9 +100,11 @@ async def reprice(uow: UnitOfWork, order: Order, *, at: datetime) -> tuple[Price
             raise NotForSale(
                 Detail("%(name)s is not on sale any more", name=line.name), sku=line.sku
             )
-        prices[variant.id] = variant.price
         options[line.id] = _current_options(product, line) if order.is_open else line.options
-    return order.reprice(prices, at=at, options=options, lower=await _lower_prices(uow, order))
+    sheet = await todays_sheet(uow, order)
+    return order.reprice(
+        sheet.regular, at=at, options=options, lower=sheet.lower, surcharges=sheet.surcharges
+    )
 
 
 def _current_options(product: Product, line: OrderLine) -> tuple[ChosenOption, ...]:
@@ -134,9 +124,9 @@ def _current_options(product: Product, line: OrderLine) -> tuple[ChosenOption, .
 async def corrected_lines(
     uow: UnitOfWork, order: Order, changes: Sequence[ItemChange]
 ) -> tuple[OrderLine, ...]:
-    """Return a placed order's lines after the changes.
+    """Return a placed order's lines after the changes, not yet priced on its terms.
 
-    Raises `LineNotFound`, `BelowMinimum`, and as `add_to` and `agreed_lines` do.
+    Raises `LineNotFound`, `BelowMinimum`, and as `add_to` and `merged_lines` do.
     """
     if not changes:
         return order.lines
@@ -152,12 +142,7 @@ async def corrected_lines(
         kept = replace(line, quantity=left.get(line.id, 0))
         wanted.append((line.id, _changed(kept, by_line.get(line.id, ItemChange()), products)))
     wanted += [(None, _changed(None, each, products)) for each in changes if not each.line_id]
-    positions, lines = zip(*wanted, strict=True)
-    lines = (await _lower_prices(uow, replace(order, lines=lines))).apply(lines)
-    list_prices = {v.id: v.price for each in products.values() for v in each.variants}
-    after = replace(
-        order, lines=agreed_lines(order, [*zip(positions, lines, strict=True)], list_prices)
-    )
+    after = replace(order, lines=merged_lines(order, wanted))
     for line in after.lines:
         maximum = await max_units(uow, order, line.product_id)
         if after.units_of(line.variant_id) > max(maximum, order.units_of(line.variant_id)):

@@ -4,13 +4,14 @@ from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.application.services.delivery import add_shipping_terms
-from commerce_agent.application.services.orders.items import products_in
-from commerce_agent.application.services.payments.methods import deposit_of, with_payment_terms
+from commerce_agent.application.services.order_terms import products_in
+from commerce_agent.application.services.payments.methods import with_payment_terms
 from commerce_agent.application.services.vouchers import refresh_voucher
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.services.orders.terms import ready_day, require_minimums
+from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
 from commerce_agent.domain.services.pricing import PriceTerms
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.orders.selling import Recap
@@ -21,21 +22,28 @@ async def show_order(
 ) -> Recap:
     """Collect the order's price terms, calculate its charges and record its recap.
 
-    Without ``proposes_payment``, an order that has no payment method gets none.
+    The lines' prices are those of the last `reprice`. Without ``proposes_payment``, an order that
+    has no payment method gets none.
 
     Raises `BelowMinimum`, `PaymentMethodUnavailable`, and as `Order.show` does.
     """
     tenant = await uow.tenants.get(order.tenant_id)
-    require_minimums(order, await products_in(uow, order))
+    products = await products_in(uow, order)
+    require_minimums(order, products)
     await refresh_voucher(uow, order, at=at)
     if order.replaces is not None:
         replaced = await uow.orders.get(order.replaces)
         carried = replaced.paid if replaced.is_part_paid else 0
         order.adjust(replace(order.adjustments, carried=carried))
-    terms = PriceTerms(tax=tenant.tax, ready=await _ready_day(uow, order, at=at))
+    terms = PriceTerms(
+        sheets=order.terms.sheets,
+        tax=tenant.tax,
+        deposit=DepositTerms(settings=tenant.payment_settings.deposits).including(
+            products.values()
+        ),
+        ready=await _ready_day(uow, order, at=at),
+    )
     terms = await add_shipping_terms(uow, order, terms, at=at)
-    total = order.bill(tenant.selling.shipping, terms).total
-    terms = replace(terms, deposit=await deposit_of(uow, order, total))
     if proposes_payment or order.payment_method is not None:  # last: it depends on the total
         terms = await with_payment_terms(uow, order, terms, at=at, by_staff=not proposes_payment)
     return order.show(tenant.selling.shipping, at=at, terms=terms)

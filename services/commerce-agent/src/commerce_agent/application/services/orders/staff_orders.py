@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from commerce_agent.application.services.orders.items import OrderItem, add_to
+from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
 from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.methods import require_method
@@ -135,6 +135,7 @@ async def _fill(uow: UnitOfWork, order: Order, new: NewOrder, basket: Order | No
         await uow.products.get(item.product_id)
     for item in new.items:
         await add_to(uow, order, item)
+    await reprice(uow, order, at=at)
     order.set_delivery(new.delivery)
     order.set_note(new.note)
     await _adjust(uow, order, new)

@@ -8,7 +8,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.channels.channel import was_made_by_setup
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.payments.deposits import deposit_for
+from commerce_agent.domain.services.orders.price_terms import with_cash_terms
 from commerce_agent.domain.services.payments.rules import (
     PaymentChoices,
     PaymentOffer,
@@ -68,16 +68,6 @@ _MAY_STILL_BE_PAID: Final = timedelta(days=3)
 """A new unique amount also avoids the totals of baskets and ended orders of this age."""
 
 
-async def deposit_of(uow: UnitOfWork, order: Order, total: Money) -> int:
-    """Return what must be paid in advance, of a ``total`` without the method's charges."""
-    settings = (await uow.tenants.get(order.tenant_id)).payment_settings.deposits
-    ids = sorted({each.product_id for each in order.lines})  # one lock order
-    products = [await uow.products.get(each) for each in ids]
-    rules = {each.id: each.deposit for each in products}
-    made_to_order = {each.id for each in products if each.lead_days}
-    return deposit_for(order, total.amount, settings, rules, made_to_order)
-
-
 async def with_payment_terms(
     uow: UnitOfWork, order: Order, terms: PriceTerms, *, at: datetime, by_staff: bool = False
 ) -> PriceTerms:
@@ -95,21 +85,15 @@ async def with_payment_terms(
         return terms
     total = order.bill(tenant.selling.shipping, terms).total
     assert order.delivery is not None
-    needs_deposit = terms.deposit > order.adjustments.carried and not by_staff
+    deposit = terms.deposit.of(order.lines, total.amount, order.adjustments.deposit)
+    needs_deposit = deposit > order.adjustments.carried and not by_staff
     choices = await _choices(uow, order, total, needs_deposit=needs_deposit)
     method = choices.choose(for_delivery(order.payment_method, order.delivery))
     order.set_payment_method(method)
-    settings = tenant.payment_settings.for_order(order.delivery, total)
-    if method.is_paid_at_hand_over:
-        fee, step = settings.fee(method), settings.cash_rounding
-        deposit = terms.deposit if order.adjustments.deposit else 0
-        return replace(
-            terms, payment_fee=fee, payment_label=method.name, round_to=step, deposit=deposit
-        )
-    if settings.adds_unique_amount(method):
-        code = await _free_code(uow, order, {terms.deposit or total.amount, total.amount}, at=at)
+    if tenant.payment_settings.adds_unique_amount(method):
+        code = await _free_code(uow, order, {deposit or total.amount, total.amount}, at=at)
         return replace(terms, unique_amount=code)
-    return terms
+    return with_cash_terms(terms, order, tenant.payment_settings)
 
 
 async def _free_code(uow: UnitOfWork, order: Order, amounts: set[int], *, at: datetime) -> int:
@@ -140,7 +124,9 @@ async def payment_offer(
     if order.payment_method is None or order.delivery is None:
         return None
     total = _total_before_payment(order)
-    needs_deposit = await deposit_of(uow, order, total) > order.adjustments.carried
+    rules = replace(order.terms.deposit, by_staff_only=False)
+    deposit = rules.of(order.lines, total.amount, order.adjustments.deposit)
+    needs_deposit = deposit > order.adjustments.carried
     choices = await _choices(uow, order, total, needs_deposit=needs_deposit)
     wanted = for_delivery(wanted, order.delivery)
     obstacle = wanted and choices.obstacle(wanted)

@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.orders.errors import (
     LineNotFound,
     OrderIncomplete,
     OrderNotOpen,
+    OrderTooLarge,
     RecapOutdated,
 )
 from commerce_agent.domain.entities.orders.line import (
@@ -31,6 +32,7 @@ from commerce_agent.domain.events.order_events import (
 )
 from commerce_agent.domain.services.catalogue.line_prices import NO_LOWER_PRICES, LowerPrices
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
+from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, price_lines
 from commerce_agent.domain.services.pricing import (
     NO_TERMS,
     Bill,
@@ -42,11 +44,11 @@ from commerce_agent.domain.services.pricing import (
 )
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.delivery import Delivery
-from commerce_agent.domain.value_objects.ids import LineId, ReplyId, VariantId
+from commerce_agent.domain.value_objects.ids import LineId, ProductId, ReplyId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.pricing import Adjustments, AppliedVoucher
+from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT, Adjustments, AppliedVoucher
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail
@@ -114,7 +116,7 @@ class Basket(OrderState):
         Raises:
             OrderNotOpen: the order is not a draft.
             BadQuantity: the quantity is below 1, or the variant's lines would exceed ``most``.
-            BadOrder: the order already has `MAX_LINES` lines.
+            BadOrder, OrderTooLarge: it would exceed `MAX_LINES` or `MAX_AMOUNT`.
             CurrencyMismatch: the product is priced in another currency.
             And as `new_line` does.
         """
@@ -186,8 +188,11 @@ class Basket(OrderState):
         at: datetime,
         options: Mapping[LineId, tuple[ChosenOption, ...]] | None = None,
         lower: LowerPrices = NO_LOWER_PRICES,
+        surcharges: Mapping[ProductId, tuple[ChosenOption, ...]] | None = None,
     ) -> tuple[PriceChange, ...]:
         """Update all lines to the variants' current prices and the surcharges in ``options``.
+
+        The prices, with the ``surcharges`` of all choices, become part of the order's terms.
 
         Returns:
             The changes, with the old lines, so that the customer can be asked to confirm again.
@@ -201,14 +206,15 @@ class Basket(OrderState):
             raise CurrencyMismatch(
                 Detail("this order's currency is %(currency)s", currency=self.currency)
             )
-        current = lower.apply(
-            with_price(each, asked[each.variant_id], (options or {}).get(each.id, each.options))
-            if each.variant_id in asked
-            else each
+        sheets = (PriceSheet(regular=asked, surcharges=surcharges or {}, lower=lower),)
+        chosen = (
+            with_price(each, each.list_price, (options or {}).get(each.id, each.options))
             for each in self.lines
         )
+        current = price_lines(tuple(chosen), sheets)
         changes = price_changes(self.lines, current)
         self._set_lines(current)
+        self.terms = replace(self.terms, sheets=sheets)
         if changes:
             variant_ids = tuple(dict.fromkeys(each.line.variant_id for each in changes))
             self._record(OrderRepriced(**self._event_fields(at), variant_ids=variant_ids))
@@ -242,14 +248,24 @@ class Basket(OrderState):
     def show(self, rule: ShippingRule, *, at: datetime, terms: PriceTerms = NO_TERMS) -> Recap:
         """Calculate the charges and record the recap that the customer will be shown.
 
-        Raises `OrderNotOpen`, and as `bill` does.
+        The order keeps the terms. Raises `OrderNotOpen`, `OrderTooLarge`, and as `bill` does.
         """
         self._require_open()
         bill = self.bill(rule, terms)
-        self.charges, self.included_charges = bill.charges, bill.included
-        self.deposit, self.ready = bill.deposit, terms.ready
+        assert self.delivery is not None
+        self.take_bill(
+            bill, replace(terms.under(rule, self.delivery, self.adjustments), ready=None)
+        )
+        self.ready = terms.ready
         self.shown, self.shown_at, self.asked_in = self.recap, at, None
         return self.shown
+
+    def take_bill(self, bill: Bill, terms: PriceTerms, *, limit: int = MAX_AMOUNT) -> None:
+        """Take a bill's lines and charges, and the terms that gave it. Raises `OrderTooLarge`."""
+        if max(bill.subtotal.amount, bill.total.amount) > limit:
+            raise OrderTooLarge
+        self.lines, self.charges, self.included_charges = bill.lines, bill.charges, bill.included
+        self.deposit, self.terms = bill.deposit, terms
 
     def record_recap_reply(self, reply_id: ReplyId, recap: Recap) -> None:
         """Record the reply that delivers the recap. An outdated recap is ignored."""
@@ -323,7 +339,9 @@ class Basket(OrderState):
 
     def _set_lines(self, lines: Iterable[OrderLine]) -> None:
         if (changed := tuple(lines)) != self.lines:
-            self.lines = changed
+            if sum(each.amount.amount for each in changed) > max(MAX_AMOUNT, self.subtotal.amount):
+                raise OrderTooLarge
+            self.lines, self.terms = changed, NO_TERMS
             self._clear_recap()
 
     def _clear_recap(self) -> None:

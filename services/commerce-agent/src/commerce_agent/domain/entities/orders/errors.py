@@ -13,6 +13,11 @@ class BadOrder(Invalid):
     message = "The order is not valid."
 
 
+class OrderTooLarge(BadOrder):
+    code = "order_too_large"
+    message = "An order can be worth at most one trillion. Split it into several orders."
+
+
 class BadQuantity(Invalid):
     """Quantity out of range; ``data['most']`` is the limit."""
 

@@ -65,6 +65,11 @@ class OrderLine:
         return Money(self.unit_price.amount + self.saving, self.unit_price.currency)
 
     @property
+    def list_price(self) -> Money:
+        """The variant's regular price, without options."""
+        return self.regular_unit_price + self.surcharge * -1
+
+    @property
     def details(self) -> str:
         """The options and the note as one line of text."""
         return "; ".join(filter(None, (options_text(self.options), self.note)))

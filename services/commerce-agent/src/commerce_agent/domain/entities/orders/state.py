@@ -12,7 +12,9 @@ from commerce_agent.domain.entities.orders.line import (
 )
 from commerce_agent.domain.entities.orders.write_off import WriteOff
 from commerce_agent.domain.services.pricing import (
+    NO_TERMS,
     Charge,
+    PriceTerms,
     total,
 )
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
@@ -90,6 +92,8 @@ class OrderState(Aggregate):
     corrected_at: datetime | None = None
     """The time of the last correction by staff."""
     requested: RequestedCorrection | None = None
+    terms: PriceTerms = NO_TERMS
+    """What it was priced on. An order of release 0.3.0 or earlier has none."""
 
     @property
     def is_open(self) -> bool:

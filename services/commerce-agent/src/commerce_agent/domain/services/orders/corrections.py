@@ -1,10 +1,10 @@
 """Rules for correcting a placed order in place, until it leaves the shop.
 
-The customer has agreed to the order's prices, so a correction prices only what it changes.
+The corrected basket is priced on the order's own terms.
 """
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from commerce_agent.domain.entities.order import MAX_LINES, BadOrder, Order, OrderIncomplete
@@ -13,7 +13,7 @@ from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.services.payments.rules import Obstacle, PaymentChoices
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of, total_before_payment
 from commerce_agent.domain.value_objects.delivery import BadDelivery, Delivery
-from commerce_agent.domain.value_objects.ids import LineId, VariantId
+from commerce_agent.domain.value_objects.ids import LineId
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
@@ -127,16 +127,12 @@ def corrected_delivery(order: Order, request: CorrectionRequest) -> Delivery:
     return delivery
 
 
-def agreed_lines(
-    order: Order,
-    wanted: Sequence[tuple[LineId | None, OrderLine]],
-    list_prices: Mapping[VariantId, Money],
+def merged_lines(
+    order: Order, wanted: Sequence[tuple[LineId | None, OrderLine]]
 ) -> tuple[OrderLine, ...]:
-    """Give the wanted lines, which have today's prices, the prices that were agreed.
+    """Join the wanted lines, each of which comes with the id of the line whose place it takes.
 
-    Each comes with the id of the line whose place it takes. A line that the order has keeps its
-    price, also for more units. So does another variant of its product that costs the same. Refunded
-    units stay on their lines.
+    Refunded units stay on their lines.
 
     Raises `OrderIncomplete`, `BadOrder`.
     """
@@ -147,30 +143,16 @@ def agreed_lines(
     if not units.total():
         raise OrderIncomplete("An order needs an item. Cancel or refund it.", missing="lines")
     left = Counter({each.id: each.quantity for each in order.refunds.remaining(order.lines)})
-    reduced = [each for each in order.lines if units[each.id] < left[each.id]]
     units.update({each.id: each.quantity - left[each.id] for each in order.lines})
     lines: dict[LineId, OrderLine] = {}
     for position, line in wanted:
         if position is not None and units[position]:
             lines[position] = old[position]
         if line.id not in old and units[line.id]:
-            lines.setdefault(line.id, _as_swap(line, reduced, list_prices))
+            lines.setdefault(line.id, line)
     if len(lines) > MAX_LINES:
         raise BadOrder(Detail("an order has at most %(limit)s lines", limit=MAX_LINES))
     return tuple(replace(line, quantity=units[key]) for key, line in lines.items())
-
-
-def _as_swap(
-    line: OrderLine, reduced: Sequence[OrderLine], list_prices: Mapping[VariantId, Money]
-) -> OrderLine:
-    """Give a new line the price of one that it replaces, if both have the same list price."""
-    for old in reduced:
-        was = (old.regular_unit_price, list_prices[old.variant_id] + old.surcharge)
-        if old.product_id == line.product_id and line.regular_unit_price in was:
-            return replace(
-                line, unit_price=old.unit_price, price_kind=old.price_kind, saving=old.saving
-            )
-    return line
 
 
 def _obstacle(order: Order) -> tuple[str, str] | None:

@@ -1,7 +1,5 @@
-"""Computes an order's deposit, and the times at which its rest is requested and overdue."""
+"""Computes what an order has due, and the times at which its rest is requested and overdue."""
 
-from collections import Counter
-from collections.abc import Collection, Mapping
 from datetime import datetime, time, timedelta
 from typing import Final, NamedTuple
 from zoneinfo import ZoneInfo
@@ -9,11 +7,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.payments import deadlines as payment_deadlines
-from commerce_agent.domain.services.refund_shares import allocate
-from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
-from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
-from commerce_agent.domain.value_objects.pricing import divide_half_up
 
 _REQUEST_TIME: Final = time(9)
 """The time on the due date at which the rest is asked for, unless it is due earlier."""
@@ -33,48 +27,6 @@ def dues_of(order: Order) -> Dues:
     return Dues(
         order.paid + carried, order.due_now.amount - carried, order.outstanding.amount - carried
     )
-
-
-def deposit_for(
-    order: Order,
-    total: int,
-    settings: DepositSettings,
-    product_rules: Mapping[ProductId, DepositRule | None],
-    made_to_order: Collection[ProductId] = (),
-) -> int:
-    """Return what must be paid in advance, at most ``total``; zero if no rule applies.
-
-    A deposit that staff set replaces all rules. Otherwise each line has its share of the total,
-    with fees and discounts. A product's rule covers its lines, and the shop's rule the others, or
-    only those of the ``made_to_order`` products. Lines without any rule are paid in full.
-    A deposit that consists only of named amounts is not rounded.
-    """
-    if (by_staff := order.adjustments.deposit) is not None:
-        return _rounded(by_staff.of(total), total, 0 if by_staff.amount else settings.round_to)
-    shop_rule = settings.rule if total >= settings.min_total else None
-    shares = allocate(total, [each.amount.amount for each in order.lines]) if order.lines else []
-    per_unit = 0
-    covered: Counter[DepositRule | None] = Counter()  # so that a percentage is rounded once
-    for line, share in zip(order.lines, shares, strict=True):
-        rule = product_rules.get(line.product_id)
-        if rule and rule.percent is None:
-            per_unit += rule.of(share, units=line.quantity)
-        elif rule is None and (line.product_id in made_to_order or not settings.made_to_order_only):
-            covered[shop_rule] += share
-        else:
-            covered[rule] += share
-    if not per_unit and not any(covered):
-        return 0
-    deposit = per_unit + sum(rule.of(share) if rule else share for rule, share in covered.items())
-    is_named = all(rule and rule.amount for rule in covered)
-    return _rounded(deposit, total, 0 if is_named else settings.round_to)
-
-
-def _rounded(deposit: int, total: int, step: int) -> int:
-    """Round a part of the total to the nearest step, but not to zero or beyond the total."""
-    if not step or deposit >= total:
-        return deposit
-    return min(max(divide_half_up(deposit, step), 1) * step, total)
 
 
 def rest_request_time(tenant: Tenant, order: Order, at: datetime) -> datetime | None:

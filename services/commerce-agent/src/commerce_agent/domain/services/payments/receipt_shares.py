@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.refund_shares import allocate
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.pricing import allocate
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import CurrencyMismatch, Money
 

@@ -1,17 +1,29 @@
-"""JSON forms of charges, discounts and an order's adjustments and refunds."""
+"""JSON forms of charges, discounts and an order's terms, adjustments and refunds."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict
 from datetime import datetime
-from typing import Any
+from typing import Any, Final
 from uuid import UUID
 
-from commerce_agent.domain.services.pricing import Charge, ChargeKind
+from pydantic import TypeAdapter
+
+from commerce_agent.domain.services.pricing import NO_TERMS, Charge, ChargeKind, PriceTerms
 from commerce_agent.domain.value_objects import pricing
 from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
 from shared.kernel.money import Money
+
+_TERMS: Final = TypeAdapter(PriceTerms)
+
+
+def terms_row(terms: PriceTerms) -> Any:
+    return _TERMS.dump_python(terms, mode="json", exclude_defaults=True) or None
+
+
+def to_terms(row: Mapping[str, Any] | None) -> PriceTerms:
+    return _TERMS.validate_python(row) if row else NO_TERMS
 
 
 def charge_rows(charges: Iterable[Charge]) -> list[Row]:

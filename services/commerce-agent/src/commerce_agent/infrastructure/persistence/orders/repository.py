@@ -53,9 +53,11 @@ from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
     charge_rows,
     refunds_row,
+    terms_row,
     to_adjustments,
     to_charges,
     to_refunds,
+    to_terms,
 )
 from commerce_agent.infrastructure.persistence.orders.tables import (
     order_lines,
@@ -327,6 +329,7 @@ def _to_row(order: Order) -> Row:
         included_charges=charge_rows(order.included_charges),
         adjustments=adjustments_row(order.adjustments),
         voucher_id=order.used_voucher.id if order.number and order.used_voucher else None,
+        terms=terms_row(order.terms),
         refunds=refunds_row(order.refunds),
         write_offs=[asdict(each) | {"at": each.at.isoformat()} for each in order.write_offs],
         charged=order.total.amount - order.subtotal.amount,
@@ -373,6 +376,7 @@ def to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Orde
         delivery=to_delivery(row["delivery"]),
         charges=to_charges(row["charges"], currency),
         included_charges=to_charges(row["included_charges"], currency),
+        terms=to_terms(row["terms"]),
         refunds=to_refunds(row["refunds"]),
         write_offs=tuple(map(_to_write_off, row["write_offs"])),
         adjustments=to_adjustments(row["adjustments"]),

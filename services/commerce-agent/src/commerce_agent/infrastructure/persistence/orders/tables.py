@@ -35,6 +35,7 @@ orders = Table(
     Column("charges", JSONB, nullable=False, server_default=text("'[]'")),
     Column("included_charges", JSONB, nullable=False, server_default=text("'[]'")),
     Column("adjustments", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("terms", JSONB(none_as_null=True)),
     Column("voucher_id", UUID),
     Column("refunds", JSONB, nullable=False, server_default=text("'{}'")),
     Column("charged", BigInteger, nullable=False, server_default="0"),

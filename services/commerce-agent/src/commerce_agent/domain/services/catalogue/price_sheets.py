@@ -1,0 +1,71 @@
+"""Copies of the catalogue's prices, from which an order's lines are priced."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from commerce_agent.domain.entities.orders.line import OrderLine, with_price
+from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.services.catalogue.line_prices import NO_LOWER_PRICES, LowerPrices
+from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from shared.kernel.money import Money
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PriceSheet:
+    """What all variants and options of some products cost one customer at one time."""
+
+    regular: Mapping[VariantId, Money]
+    surcharges: Mapping[ProductId, tuple[ChosenOption, ...]] = field(default_factory=dict)
+    lower: LowerPrices = NO_LOWER_PRICES
+
+    @classmethod
+    def of(cls, products: Iterable[Product], lower: LowerPrices) -> "PriceSheet":
+        regular: dict[VariantId, Money] = {}
+        surcharges = {}
+        for product in products:
+            regular |= {each.id: each.price for each in product.variants}
+            if product.option_groups:
+                surcharges[product.id] = tuple(
+                    ChosenOption(group=group.name, choice=each.name, surcharge=each.surcharge)
+                    for group in product.option_groups
+                    for each in group.choices
+                )
+        return cls(regular=regular, surcharges=surcharges, lower=lower)
+
+
+def price_lines(lines: Sequence[OrderLine], sheets: Sequence[PriceSheet]) -> tuple[OrderLine, ...]:
+    """Price each variant and option by the first sheet that has it. Other lines stay the same."""
+    priced = tuple(lines)
+    for sheet in reversed(sheets):
+        lowered = sheet.lower.apply(_at_regular_price(each, sheet, sheets) for each in priced)
+        priced = tuple(
+            new if new.variant_id in sheet.regular else old
+            for old, new in zip(priced, lowered, strict=True)
+        )
+    return priced
+
+
+def is_on_sheets(line: OrderLine, sheets: Sequence[PriceSheet]) -> bool:
+    """Check that the sheets have the line's variant and all its options."""
+    has_variant = any(line.variant_id in each.regular for each in sheets)
+    return has_variant and all(_listed(line, each, sheets) for each in line.options)
+
+
+def _at_regular_price(
+    line: OrderLine, sheet: PriceSheet, sheets: Sequence[PriceSheet]
+) -> OrderLine:
+    if line.variant_id not in sheet.regular:
+        return line
+    options = (
+        replace(each, surcharge=(_listed(line, each, sheets) or each).surcharge)
+        for each in line.options
+    )
+    return with_price(line, sheet.regular[line.variant_id], tuple(options))
+
+
+def _listed(
+    line: OrderLine, option: ChosenOption, sheets: Sequence[PriceSheet]
+) -> ChosenOption | None:
+    offered = (each for sheet in sheets for each in sheet.surcharges.get(line.product_id, ()))
+    return next((e for e in offered if (e.group, e.choice) == (option.group, option.choice)), None)

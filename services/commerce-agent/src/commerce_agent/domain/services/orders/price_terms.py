@@ -1,0 +1,135 @@
+"""Builds the terms on which an order is priced, and extends them for what a correction adds."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from decimal import Decimal
+from fractions import Fraction
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet
+from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
+from commerce_agent.domain.services.pricing import Bill, ChargeKind, PriceTerms, price_on, sum_of
+from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.orders.terms import KeptDiscount
+from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
+from commerce_agent.domain.value_objects.pricing import Percent, TaxRule
+
+
+def has_terms(order: Order) -> bool:
+    """Check that the stored terms give the order's bill. An earlier release may have changed it."""
+    if not order.terms.sheets:
+        return False
+    bill = price_on(order.terms, order.lines, order.adjustments)
+    return (bill.lines, bill.charges) == (order.lines, order.charges)
+
+
+def with_products(terms: PriceTerms, sheet: PriceSheet, products: Iterable[Product]) -> PriceTerms:
+    """Add today's prices and deposit rules of some products. What the terms have stays."""
+    return replace(terms, sheets=(*terms.sheets, sheet), deposit=terms.deposit.including(products))
+
+
+def with_cash_terms(terms: PriceTerms, order: Order, settings: PaymentSettings) -> PriceTerms:
+    """Add the fee and the rounding of a cash or COD order. It has a deposit only from staff."""
+    if order.payment_method is None or not order.is_paid_at_hand_over:
+        return terms
+    if order.payment_method is PaymentMethod.COD:
+        terms = replace(
+            terms,
+            payment_fee=settings.cod.fee,
+            payment_rate=settings.cod.rate,
+            min_payment_fee=order.delivery.courier_cod_fee if order.delivery else 0,
+        )
+    return replace(
+        terms,
+        payment_label=order.payment_method.name,
+        round_to=settings.cash_rounding,
+        deposit=replace(terms.deposit, by_staff_only=True),
+    )
+
+
+def kept_discount(order: Order) -> KeptDiscount:
+    """Return the shares of the prices that an order's discounts really took off."""
+    if order.terms.kept_discount is not None:
+        return replace(order.terms.kept_discount, by_line={})
+    by_voucher = -sum_of((each for each in order.charges if each.label), ChargeKind.DISCOUNT)
+    by_staff = -sum_of(order.charges, ChargeKind.DISCOUNT) - by_voucher
+    rate = Fraction(by_staff, order.subtotal.amount - by_voucher or 1)
+    if not by_voucher or order.adjustments.voucher is None:
+        return KeptDiscount(rate=rate)
+    voucher = order.adjustments.voucher.discount
+    both = 1 - (1 - rate) * (1 - Fraction(by_voucher, voucher.spend(order.lines)))
+    if voucher.product_ids:
+        return KeptDiscount(rate=rate, by_product=dict.fromkeys(voucher.product_ids, both))
+    return KeptDiscount(rate=both)
+
+
+def rebuilt_terms(
+    order: Order, tenant: Tenant, today: PriceSheet, products: Mapping[ProductId, Product]
+) -> PriceTerms:
+    """Build the terms of an order that stored none: what its bill shows, and otherwise today's."""
+    flat = [each for each in order.charges if not each.label]
+    terms = PriceTerms(
+        sheets=(_with_stored_prices(today, order, products),),
+        tax=_charged_tax(order),
+        service_fee=sum_of(flat, ChargeKind.SERVICE),
+        unique_amount=sum_of(flat, ChargeKind.UNIQUE_AMOUNT),
+        deposit=DepositTerms(by_staff_only=True),
+        agreed=Bill(
+            lines=order.lines,
+            subtotal=order.subtotal,
+            charges=order.charges,
+            included=order.included_charges,
+            deposit=order.deposit,
+        ),
+    )
+    terms = _with_charged_shipping(terms, order, tenant.selling.shipping.free_from)
+    if order.adjustments.exchange_of:
+        return replace(terms, kept_discount=kept_discount(order))
+    deposit = DepositTerms(settings=tenant.payment_settings.deposits).including(products.values())
+    return with_cash_terms(replace(terms, deposit=deposit), order, tenant.payment_settings)
+
+
+def _with_stored_prices(
+    today: PriceSheet, order: Order, products: Mapping[ProductId, Product]
+) -> PriceSheet:
+    """Put the lines' regular prices on a sheet. Variants that cost the same today did so then."""
+    regular, surcharges = dict(today.regular), dict(today.surcharges)
+    for line in order.lines:
+        variants, now = products[line.product_id].variants, today.regular.get(line.variant_id)
+        regular |= {each.id: line.list_price for each in variants if each.price == now}
+        if line.options:
+            surcharges[line.product_id] = (*line.options, *surcharges.get(line.product_id, ()))
+    regular |= {each.variant_id: each.list_price for each in order.lines}
+    return replace(today, regular=regular, surcharges=surcharges)
+
+
+def _charged_tax(order: Order) -> TaxRule:
+    """Read the rates from the labels that `tax_charges` wrote, such as ``PPN 11%``."""
+    rule = TaxRule(included=bool(order.included_charges))
+    for charge in (*order.charges, *order.included_charges):
+        if charge.kind in (ChargeKind.TAX, ChargeKind.SERVICE) and charge.label.endswith("%"):
+            name, _, number = charge.label[:-1].rpartition(" ")
+            rate = Percent.parse(Decimal(number))
+            is_tax = charge.kind is ChargeKind.TAX
+            rule = (
+                replace(rule, name=name, rate=rate) if is_tax else replace(rule, service_rate=rate)
+            )
+    return rule
+
+
+def _with_charged_shipping(terms: PriceTerms, order: Order, free_from: int | None) -> PriceTerms:
+    """Add the order's shipping fee, and today's threshold as far as that fee agrees with it."""
+    terms = replace(terms, free_from=free_from)
+    is_free, quote = terms.ships_free(order.subtotal), order.delivery and order.delivery.quote
+    if charge := next((each for each in order.charges if each.kind is ChargeKind.SHIPPING), None):
+        return replace(
+            terms,
+            shipping_fee=charge.amount.amount,
+            shipping_label=charge.label,
+            free_from=order.subtotal.amount + 1 if is_free else free_from,
+        )
+    if not is_free or order.is_pick_up:
+        return replace(terms, shipping_fee=0)
+    return replace(terms, shipping_fee=quote.fee, shipping_label=quote.name) if quote else terms

@@ -1,0 +1,90 @@
+"""A shop's flat or distance fee for shipping."""
+
+from dataclasses import dataclass
+
+from commerce_agent.domain.value_objects.delivery import Location
+from shared.kernel.errors import Detail, Invalid
+
+MAX_TIERS = 20
+MAX_FEE = 10**9
+"""In minor units."""
+
+
+class BadShippingRule(Invalid):
+    code = "bad_shipping_rule"
+    message = "The shipping rule is not valid."
+
+
+class LocationNeeded(Invalid):
+    code = "location_needed"
+    message = "The shop charges shipping by distance, so the delivery location is required."
+
+
+class TooFar(Invalid):
+    """``data['kilometres']`` is the shop's maximum distance."""
+
+    code = "too_far"
+    message = "The address is outside the shop's delivery range."
+
+
+@dataclass(frozen=True, slots=True)
+class DistanceTier:
+    """The fee, in minor units, for distances up to ``kilometres``."""
+
+    kilometres: float
+    fee: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ShippingRule:
+    """A shop's shipping fees, in minor units of its currency.
+
+    The fee is flat unless there are tiers. Tiers go by distance from ``origin``, and the last is
+    the delivery range. Raises `BadShippingRule`.
+    """
+
+    flat_fee: int = 0
+    tiers: tuple[DistanceTier, ...] = ()
+    origin: Location | None = None
+    free_from: int | None = None
+    """The subtotal from which shipping is free."""
+    pick_up: bool = True
+    """True if customers may pick up their orders."""
+    service_fee: int = 0
+    """Added to every order."""
+    free_by_choice: bool = False
+    """True if the shop chose to have no fee, which is also the default. It changes no price."""
+    delivers: bool = True
+    """False if orders can only be picked up, unless staff set a fee for one."""
+
+    def __post_init__(self) -> None:
+        if not (self.delivers or self.pick_up):
+            raise BadShippingRule("a shop that does not deliver must offer pick-up")
+        fees = [self.flat_fee, self.service_fee, *(tier.fee for tier in self.tiers)]
+        if any(not 0 <= fee <= MAX_FEE for fee in fees):
+            raise BadShippingRule("a fee must be between 0 and one billion")
+        if self.free_from is not None and self.free_from < 0:
+            raise BadShippingRule("free_from must not be negative")
+        if len(self.tiers) > MAX_TIERS:
+            raise BadShippingRule(Detail("at most %(limit)s tiers", limit=MAX_TIERS))
+        distances = [tier.kilometres for tier in self.tiers]
+        if any(not 0 < distance <= 20_000 for distance in distances) or distances != sorted(
+            set(distances)
+        ):
+            raise BadShippingRule(
+                "tier distances must be positive, increasing and at most 20 000 km"
+            )
+        if self.tiers and self.origin is None:
+            raise BadShippingRule("distance tiers need an origin")
+
+    def fee_to(self, location: Location | None) -> int:
+        """Return the fee of a delivery that is not free. Raises `LocationNeeded`, `TooFar`."""
+        if not self.tiers:
+            return self.flat_fee
+        if location is None or self.origin is None:
+            raise LocationNeeded
+        metres = self.origin.metres_to(location)
+        for tier in self.tiers:
+            if metres <= tier.kilometres * 1000:
+                return tier.fee
+        raise TooFar(kilometres=self.tiers[-1].kilometres)
