@@ -22,14 +22,16 @@ _FILL = """
                          AND rest_asked_at IS NULL AND deposit > paid
                     THEN least(deposit - paid, unpaid) ELSE unpaid END,
                unpaid,
-               status = 'confirmed' AND (paid > 0 OR collect_later OR has_left AND NOT is_cash),
+               status = 'confirmed' AND NOT is_collected
+                   AND (paid > 0 OR collect_later OR has_left AND NOT is_cash),
                status = 'confirmed' AND is_cash,
-               status = 'confirmed' AND fulfilment_status = 'delivered' AND NOT collect_later
-                   AND payment_method IS NOT DISTINCT FROM 'cod',
+               status = 'confirmed' AND is_collected,
                status = 'confirmed' AND NOT has_left
                    OR status = 'expired' AND proof_at IS NOT NULL AND expires_at IS NULL
         FROM (SELECT
             coalesce(payment_method, '') IN ('cash', 'cod') AS is_cash,
+            coalesce(payment_method, '') = 'cod' AND fulfilment_status = 'delivered'
+                AND NOT collect_later AS is_collected,
             fulfilment_status NOT IN ('unfulfilled', 'processing') AS has_left,
             greatest(0, total - paid
                 - (SELECT coalesce(sum((w ->> 'amount')::bigint), 0)

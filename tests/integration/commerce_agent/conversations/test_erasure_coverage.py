@@ -174,7 +174,10 @@ class Shop:
         item = {"product_id": self.product, "variant_id": self.variant, "sku": "K", "name": "K"}
         line = {"order_id": order, "position": 0, "unit_price": 0, "quantity": 1}
         await self.add("order_lines", note=word, **item, **line)
-        await self.db.execute("UPDATE orders SET status = 'cancelled' WHERE id = $1", order)
+        # A test order, because real money that is unapplied prevents the erasure.
+        await self.db.execute(
+            "UPDATE orders SET status = 'cancelled', is_test = true WHERE id = $1", order
+        )
         texts = dict.fromkeys(("note", "refund_reason", "reversal_reason"), word)
         payment = await rows.money(
             self.db, self.id, order, account="unapplied", raw=json.dumps({"name": word}), **texts

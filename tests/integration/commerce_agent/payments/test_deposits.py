@@ -194,3 +194,20 @@ async def test_a_reversed_part_leaves_no_due_date_behind(shop):
     await pay(shop, order, 50_000)
     await service(shop).reverse(shop.tenant_id, order.id, reason="palsu", actor="Dewi")
     assert (await reload(shop, order)).due_at is None
+
+
+async def test_a_customer_who_has_paid_the_courier_is_neither_asked_nor_overdue(shop):
+    order = await placed(shop, "cod")
+    await pay(shop, order, 50_000)
+    await shop.orders.ship(shop.tenant_id, order.id)
+    await passes(shop, days=10)
+    assert await tickets(shop, order) != []
+
+    await shop.orders.deliver(shop.tenant_id, order.id)
+    await passes(shop, days=10)
+
+    assert await tickets(shop, order) == []
+    with pytest.raises(CannotRequestRest, match="Only an order"):
+        await DepositService(shop.orders.uow).request_rest(shop.tenant_id, order.id, actor="Dewi")
+    owed = await SqlReceivableQueries(shop.database).list(shop.tenant_id)
+    assert (owed.held_by_couriers.amount, owed.overdue.amount) == (order.total.amount - 50_000, 0)

@@ -86,3 +86,67 @@ async def test_an_agent_neither_gives_credit_nor_keeps_a_deposit(http, orders_ap
     for step, form in forms.items():
         assert (await http.post(f"{url}/{step}", data=form, headers=agent)).status_code == 403
     assert (await http.post(f"{url}/cancel", data={"reason": "x"}, headers=agent)).is_success
+
+
+async def test_the_form_proposes_made_to_order_products_and_sets_no_days(http, orders_api, owner):
+    url = "/console/settings/payment-methods"
+    assert 'value="all" checked' in await text_of(http, url, owner)
+    await orders_api.must("PATCH", f"/products/{orders_api.product['id']}", {"lead_days": 3})
+    page = await text_of(http, url, owner)
+    assert 'value="made_to_order" checked' in page
+    assert 'name="due_days" type="number" value' not in page
+
+    form = {"methods": "cash", "deposit": "50%", "deposit_scope": "made_to_order", "due_days": ""}
+    await http.post(f"{url}/upload", data=form | {"rounds_deposit": "true"}, headers=owner)
+
+    terms = await orders_api.must("GET", "/deposit-settings")
+    assert (terms["made_to_order_only"], terms["due_by_ready_day"]) == (True, True)
+    assert terms["round_to"] == 1000
+
+
+@pytest.mark.parametrize(
+    ("count", "amount", "paid"),
+    [(1, 71_000, [0]), (1, 75_000, [75_000]), (2, 150_000, [78_500, 71_500]), (2, 142_000, [0, 0])],
+)
+async def test_more_than_the_deposit_is_recorded_without_a_question(
+    http, orders_api, owner, count, amount, paid
+):
+    await orders_api.must("PUT", "/deposit-settings", {"rule": {"percent": 50}})
+    ids = [(await orders_api.confirmed())["id"] for _ in range(count)]
+    path = f"{ids[0]}/record-payment" if count == 1 else "shared-payment"
+
+    form = {"method": "cash", "amount": str(amount)} | ({"order": ids} if count > 1 else {})
+    assert (await http.post(f"/console/orders/{path}", data=form, headers=owner)).is_success
+
+    orders = [await orders_api.must("GET", f"/orders/{each}") for each in ids]
+    assert [each["amount_paid"]["amount"] for each in orders] == paid
+
+
+async def test_a_proof_of_more_than_the_deposit_is_approved(http, orders_api, gateway_db, owner):
+    await orders_api.must("PUT", "/deposit-settings", {"rule": {"percent": 50}})
+    order = await orders_api.confirmed()
+    await gateway_db.execute("UPDATE orders SET proof_at = now() WHERE id = $1", order["id"])
+    await gateway_db.execute(
+        "UPDATE orders SET payment_method = 'bank_transfer' WHERE id = $1", order["id"]
+    )
+    url = f"/console/orders/{order['id']}/approve-proof"
+
+    assert "amount" in field_errors(await http.post(url, data={"amount": "71000"}, headers=owner))
+    assert (await http.post(url, data={"amount": "75000"}, headers=owner)).is_success
+    assert (await orders_api.must("GET", f"/orders/{order['id']}"))["amount_due"][
+        "amount"
+    ] == 68_000
+
+
+async def test_money_at_the_courier_is_listed_as_such(http, orders_api, gateway_db, owner):
+    order = await orders_api.confirmed()
+    await gateway_db.execute("UPDATE orders SET payment_method = 'cod' WHERE id = $1", order["id"])
+    await orders_api.must("POST", f"/orders/{order['id']}/ship", {})
+    assert (await orders_api.must("GET", "/receivables"))["count"] == 0
+    await orders_api.must("POST", f"/orders/{order['id']}/deliver")
+
+    owed = await orders_api.must("GET", "/receivables")
+
+    assert owed["total"] == owed["held_by_couriers"] == order["total"]
+    assert [(row["held_by_courier"], row["is_overdue"]) for row in owed["data"]] == [(True, False)]
+    assert "Masih di kurir" in await text_of(http, "/console/payments?tab=owed", owner | INDONESIAN)

@@ -169,7 +169,7 @@ async def test_an_order_is_sent_now_and_collected_later(http, orders_api, owner,
         assert f"{url}/{step}" in await text_of(http, url, agent)
         assert (await http.post(f"{url}/{step}", data={"tracking": ""}, headers=agent)).is_success
     assert "Rp143.000" in await text_of(http, "/console/payments?tab=owed", agent)
-    assert "still owe you Rp143.000" in await text_of(http, "/console/payments", owner)
+    assert "still owed Rp143.000" in await text_of(http, "/console/payments", owner)
     assert "has no chat" in (await http.post(f"{url}/request-rest", headers=owner)).text
 
 

@@ -82,6 +82,10 @@ async def rina(http, links):
     )
 
 
+async def test_a_shop_that_is_made_here_rounds_its_deposits(rina):
+    assert (await rina.rest("/deposit-settings"))["round_to"] == 1000
+
+
 async def test_a_link_makes_one_shop_however_many_use_it_at_once(http, links, gateway_db):
     old, token = await new_token(links), await new_token(links)
     assert (await http.get(f"/console/setup?token={old}")).status_code == 404

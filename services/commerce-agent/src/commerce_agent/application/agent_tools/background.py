@@ -75,7 +75,9 @@ def _order(context: AgentContext, order: Order, returns: Sequence[Return]) -> di
         "items": [*items, "…"] if len(order.lines) > _MAX_ITEMS else items,
         "total": format_money(order.total, context.language),
     }
-    if order.status is OrderStatus.CONFIRMED:
+    if order.awaits_remittance:
+        data["paid_to_courier"] = True
+    elif order.status is OrderStatus.CONFIRMED:
         data["unpaid"] = format_money(order.outstanding, context.language)
         if order.expires_at is not None:
             deadline = order.expires_at.astimezone(ZoneInfo(context.timezone))

@@ -80,7 +80,7 @@ def order_fact(order: Order) -> OrderFact:
 def _parts(order: Order) -> dict[str, int]:
     """Return the amounts of an open order that is not paid all at once, by name."""
     paid, now, rest = dues_of(order)
-    if not order.amount_due.amount or not (order.deposit or paid):
+    if order.awaits_remittance or not (order.amount_due.amount and (order.deposit or paid)):
         return {}
     parts = {"deposit": order.deposit, "paid_so_far": paid, "still_due": rest}
     if order.deposit > paid:

@@ -50,12 +50,12 @@ def derived_prices(context: AgentContext, row: ProductRow) -> tuple[dict[str, An
         if not (terms := each.discount).free_shipping and row.id in (terms.product_ids or {row.id})
     }
     shop = context.payment_settings.deposits
-    if rule := row.deposit or shop.rule:
-        derived["deposit"] = {
-            price: rule.of(price)
-            for price in prices
-            if rule.of(price) < price and (row.deposit or price >= shop.min_total)
-        }
+    derived["deposit"] = {
+        price: deposit
+        for price in prices
+        if (rule := row.deposit or shop.rule_for(price, is_made_to_order=bool(row.lead_days)))
+        and (deposit := shop.apply(rule, price)) < price
+    }
     data = {
         name: {money_text(context, old): money_text(context, new) for old, new in each.items()}
         for name, each in derived.items()

@@ -89,6 +89,10 @@ class ProductQueries(Protocol):
         """Return the products that exist, in the order of ``product_ids``."""
         ...
 
+    async def has_made_to_order(self, tenant_id: TenantId) -> bool:
+        """Check whether a product that is for sale has a lead time."""
+        ...
+
     async def list(
         self,
         tenant_id: TenantId,

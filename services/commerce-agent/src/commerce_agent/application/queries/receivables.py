@@ -1,4 +1,4 @@
-"""Read model of receivables: orders that are part-paid or collected later."""
+"""Read model of receivables: what customers still owe, and what couriers have to remit."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -22,8 +22,10 @@ class Receivable:
     paid: Money
     due: Money
     due_at: datetime
+    """When the order was placed, if a courier holds its money and it never had a due date."""
     is_overdue: bool
-    """The day of ``due_at`` is over."""
+    """The day of ``due_at`` is over, and the customer has not paid."""
+    held_by_courier: bool
     collect_later: bool
     fulfilment_status: FulfilmentStatus
 
@@ -36,6 +38,7 @@ class Receivables:
     count: int
     total: Money
     overdue: Money
+    held_by_couriers: Money
 
 
 class ReceivableQueries(Protocol):

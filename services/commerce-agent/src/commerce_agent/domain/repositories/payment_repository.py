@@ -5,7 +5,7 @@ from typing import Protocol
 
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.account import PaymentAccount
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentAccountId, PaymentId
 
 
 class PaymentRepository(Protocol):
@@ -37,6 +37,10 @@ class PaymentRepository(Protocol):
 
     async def receipts_of(self, order_id: OrderId) -> Sequence[Payment]:
         """Return an order's payments and those of other orders that ever paid it, oldest first."""
+        ...
+
+    async def find_unapplied(self, customer_id: CustomerId) -> Payment | None:
+        """Find a payment with money that the shop holds for a customer. Test orders have none."""
         ...
 
     def add(self, payment: Payment) -> None:

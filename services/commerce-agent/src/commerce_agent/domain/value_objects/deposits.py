@@ -64,6 +64,22 @@ class DepositSettings:
         if self.due_days is not None and not 1 <= self.due_days <= MAX_DUE_DAYS:
             raise BadDeposit("The rest is due after 1 to 365 days.", field="due_days")
 
+    def rule_for(self, total: int, *, is_made_to_order: bool) -> DepositRule | None:
+        """Return the rule for a product without its own, in an order of this total."""
+        is_covered = is_made_to_order or not self.made_to_order_only
+        return self.rule if is_covered and total >= self.min_total else None
+
+    def apply(self, rule: DepositRule, total: int) -> int:
+        """Return the deposit that one rule asks of a total. A named amount is not rounded."""
+        return rule.of(total) if rule.amount else self.rounded(rule.of(total), total)
+
+    def rounded(self, deposit: int, total: int) -> int:
+        """Round a part of the total to the nearest step, but not to zero or beyond the total."""
+        if not self.round_to or deposit >= total:
+            return deposit
+        steps = (deposit + self.round_to // 2) // self.round_to
+        return min(max(steps, 1) * self.round_to, total)
+
     @property
     def term(self) -> timedelta | None:
         return None if self.due_days is None else timedelta(days=self.due_days)

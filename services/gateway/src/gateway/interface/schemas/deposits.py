@@ -119,18 +119,24 @@ class ReceivableResponse(ResponseBody):
     total: MoneyAmount
     amount_paid: MoneyAmount = Field(validation_alias=AliasChoices("amount_paid", "paid"))
     amount_due: MoneyAmount = Field(validation_alias=AliasChoices("amount_due", "due"))
-    due_at: datetime
+    due_at: datetime = Field(
+        description="For money held by a courier without a due date, when the order was placed."
+    )
     is_overdue: bool = Field(description="The day of `due_at` is over, in the shop's time zone.")
+    held_by_courier: bool = Field(
+        description="A delivered COD order that awaits the remittance. It is never overdue."
+    )
     collect_later: bool
     fulfilment_status: FulfilmentStatus
 
 
 class ReceivablesResponse(PageOf[ReceivableResponse]):
-    """One page of what customers owe. The count and the sums cover all pages."""
+    """One page of what customers and couriers owe. The count and the sums cover all pages."""
 
     count: int
     total: MoneyAmount
     overdue: MoneyAmount
+    held_by_couriers: MoneyAmount = Field(description="A part of `total`.")
 
     @classmethod
     def of(cls, found: Receivables) -> "ReceivablesResponse":
@@ -140,4 +146,5 @@ class ReceivablesResponse(PageOf[ReceivableResponse]):
             count=found.count,
             total=MoneyAmount.model_validate(found.total),
             overdue=MoneyAmount.model_validate(found.overdue),
+            held_by_couriers=MoneyAmount.model_validate(found.held_by_couriers),
         )

@@ -18,6 +18,7 @@ from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.customers.contact import ConsentSource, StopScope
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.clock import Clock
+from shared.kernel.errors import Detail
 from shared.kernel.ids import TenantId
 
 
@@ -165,7 +166,8 @@ class CustomerService:
 
         Raises:
             CustomerNotFound: there is no such customer.
-            CustomerBusy: an order is not finished, or a message to them is being sent.
+            CustomerBusy: an order is not finished, the shop holds their money, or a message to
+                them is being sent.
         """
         async with self.uow(tenant_id) as uow:
             await erase_customer(uow, await uow.customers.get(customer_id))
@@ -208,6 +210,12 @@ class CustomerService:
 async def erase_customer(uow: UnitOfWork, customer: Customer) -> None:
     """Erase a customer's conversations now, and files after the commit. Raises `CustomerBusy`."""
     conversations = await uow.conversations.of_customers([customer.id])
+    if held := await uow.payments.find_unapplied(customer.id):
+        text = Detail(
+            "The shop still holds this customer's money on order %(number)s. Refund it first.",
+            number=(await uow.orders.get(held.order_id)).number,
+        )
+        raise CustomerBusy(text, reason="unapplied_money", payment_id=str(held.id))
     basket = await uow.orders.find_draft(customer.id)
     at = await uow.now()
     if basket is not None:

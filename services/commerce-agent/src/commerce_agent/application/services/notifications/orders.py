@@ -240,7 +240,8 @@ def _is_still_true(
         is_expiring = order.status.holds_stock and order.expires_at is not None
         return is_expiring and not (order.is_overdue(at) or order.called_off)
     if occasion is NotificationKind.PART_PAID:
-        return order.is_part_paid  # the receipt of a paid order lists its parts
+        # A paid order's receipt lists its parts, and a short remittance is the courier's debt.
+        return order.is_part_paid and not order.awaits_remittance
     if occasion is NotificationKind.REST_DUE:
         is_owed = order.is_on_credit and order.called_off is None and order.amount_due.amount > 0
         return is_owed and not is_being_confirmed(order, payments)

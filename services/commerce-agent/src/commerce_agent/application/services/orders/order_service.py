@@ -18,6 +18,7 @@ from commerce_agent.application.services.orders.recaps import require_current_te
 from commerce_agent.application.services.orders.transitions import (
     cancel_order,
     confirm_order,
+    deliver_order,
     notify_cancelled,
     open_payment,
     ship_order,
@@ -472,7 +473,7 @@ class OrderService:
         """Mark the order delivered. Raises `OrderNotFound`, `IllegalOrderTransition`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            order.deliver(at=await uow.now())
+            await deliver_order(uow, order, at=await uow.now())
             await uow.commit()
         return order
 

@@ -174,3 +174,10 @@ async def notify_cancelled(uow: UnitOfWork, order: Order) -> None:
     kind = NotificationKind.RETURNED if is_returned else NotificationKind.CANCELLED_BY_SHOP
     if order.number:
         await uow.tx.enqueue(notification_task(kind, order.id))
+
+
+async def deliver_order(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Mark an order delivered. A customer who has paid the courier is no longer overdue."""
+    order.deliver(at=at)
+    if order.awaits_remittance:
+        await resolve_overdue(uow, order, at=at)

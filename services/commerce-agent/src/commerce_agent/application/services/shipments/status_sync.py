@@ -7,7 +7,7 @@ from uuid import UUID
 
 from commerce_agent.application.ports.delivery import Booking, BookingOutcomeUnknown, BookingRefused
 from commerce_agent.application.services.delivery import DeliverySettings
-from commerce_agent.application.services.orders.transitions import ship_order
+from commerce_agent.application.services.orders.transitions import deliver_order, ship_order
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.shipments.booking import (
     NotBookable,
@@ -235,7 +235,7 @@ async def _move_order(uow: UnitOfWork, order: Order, shipment: Shipment, at: dat
         await process_rest(uow, order, at=at)
         await uow.flush()  # the database checks each change of status
     if shipment.status is Status.DELIVERED and order.fulfilment_status is FulfilmentStatus.SHIPPED:
-        order.deliver(at=at)
+        await deliver_order(uow, order, at=at)
 
 
 async def _end_cancelled(

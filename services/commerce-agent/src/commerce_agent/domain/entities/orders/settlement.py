@@ -68,11 +68,11 @@ class Settlement(OrderState):
 
     @property
     def is_on_credit(self) -> bool:
-        """True for a placed order that waits for its `due_at` instead of expiring."""
+        """True for a placed order that its customer owes by `due_at`, and that does not expire."""
         # An order that is ready for pick-up stays ready when its only payment is reversed.
         is_ready = self.fulfilment_status.is_dispatched and not self.is_paid_at_hand_over
         is_held = self.paid > 0 or self.collect_later or is_ready
-        return self.status is OrderStatus.CONFIRMED and is_held
+        return self.status is OrderStatus.CONFIRMED and is_held and not self.awaits_remittance
 
     @property
     def runs_unpaid(self) -> bool:
@@ -373,7 +373,7 @@ class Settlement(OrderState):
             self.collect_later = True
         if not self.runs_unpaid:
             self.fulfilment_status = FulfilmentStatus.UNFULFILLED
-        if self.is_on_credit:
+        if self.is_on_credit or self.is_part_paid:
             self._start_credit(at)
         else:
             self.due_at = self.rest_asked_at = None

@@ -41,7 +41,9 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         "deposit": "💳 DP pesanan *{number}*: *{amount}*",
         "rest": "💳 Pelunasan pesanan *{number}*: *{amount}*",
         "at_shop": "Bayar tunai di toko.",
-        "deposit_terms": "Pesanan{scope} cukup dibayar DP {deposit} dulu, sisanya menyusul.",
+        "deposit_terms": "{orders}{scope} cukup dibayar DP {deposit} dulu, sisanya menyusul.",
+        "any_order": "Pesanan",
+        "made_to_order": "Pesanan pre-order",
         "deposit_from": " mulai {minimum}",
         "down": "⚠️ Maaf, {method} sedang gangguan.",
         "later": "Begitu pulih, cara bayarnya kami kirim di sini.",
@@ -74,7 +76,9 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         "deposit": "💳 Deposit for order *{number}*: *{amount}*",
         "rest": "💳 Rest of order *{number}*: *{amount}*",
         "at_shop": "Pay in cash at the shop.",
-        "deposit_terms": "Orders{scope} need a deposit of {deposit}, and the rest is paid later.",
+        "deposit_terms": "{orders}{scope} need a deposit of {deposit}, and the rest is paid later.",
+        "any_order": "Orders",
+        "made_to_order": "Orders of made-to-order items",
         "deposit_from": " from {minimum}",
         "down": "⚠️ Sorry, we cannot take payment by {method} right now.",
         "later": "We will send the details here as soon as it works again.",
@@ -182,6 +186,7 @@ def payment_terms(settings: PaymentSettings, currency: str, language: str) -> It
         minimum = format_money(Money(deposits.min_total, currency), language)
         fixed = format_money(Money(rule.amount or 0, currency), language)
         yield words["deposit_terms"].format(
+            orders=words["made_to_order" if deposits.made_to_order_only else "any_order"],
             scope=words["deposit_from"].format(minimum=minimum) if deposits.min_total else "",
             deposit=f"{rule.percent}%" if rule.percent else fixed,
         )

@@ -8,7 +8,7 @@ from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.ids import ProductId
-from commerce_agent.domain.value_objects.pricing import allocate, divide_half_up
+from commerce_agent.domain.value_objects.pricing import allocate
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,29 +40,21 @@ class DepositTerms:
         """
         settings = self.settings
         if by_staff is not None:
-            return _rounded(by_staff.of(total), total, 0 if by_staff.amount else settings.round_to)
+            return settings.apply(by_staff, total)
         if self.by_staff_only or not lines:
             return 0
-        shop_rule = settings.rule if total >= settings.min_total else None
         shares = allocate(total, [each.amount.amount for each in lines])
         per_unit = 0
         covered: Counter[DepositRule | None] = Counter()  # so that a percentage is rounded once
         for line, share in zip(lines, shares, strict=True):
             rule = self.product_rules.get(line.product_id)
-            follows_shop = line.product_id in self.made_to_order or not settings.made_to_order_only
             if rule and rule.percent is None:
                 per_unit += rule.of(share, units=line.quantity)
             else:
-                covered[rule or (shop_rule if follows_shop else None)] += share
+                is_made = line.product_id in self.made_to_order
+                covered[rule or settings.rule_for(total, is_made_to_order=is_made)] += share
         if not per_unit and not any(covered):
             return 0
         deposit = per_unit + sum(rule.of(part) if rule else part for rule, part in covered.items())
         is_named = all(rule and rule.amount for rule in covered)
-        return _rounded(deposit, total, 0 if is_named else settings.round_to)
-
-
-def _rounded(deposit: int, total: int, step: int) -> int:
-    """Round a part of the total to the nearest step, but not to zero or beyond the total."""
-    if not step or deposit >= total:
-        return deposit
-    return min(max(divide_half_up(deposit, step), 1) * step, total)
+        return deposit if is_named else settings.rounded(deposit, total)

@@ -1,5 +1,6 @@
 """Computes what an order has due, and the times at which its rest is requested and overdue."""
 
+from collections.abc import Sequence
 from datetime import datetime, time, timedelta
 from typing import Final, NamedTuple
 from zoneinfo import ZoneInfo
@@ -7,7 +8,9 @@ from zoneinfo import ZoneInfo
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.payments import deadlines as payment_deadlines
+from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from shared.kernel.money import Money
 
 _REQUEST_TIME: Final = time(9)
 """The time on the due date at which the rest is asked for, unless it is due earlier."""
@@ -27,6 +30,22 @@ def dues_of(order: Order) -> Dues:
     return Dues(
         order.paid + carried, order.due_now.amount - carried, order.outstanding.amount - carried
     )
+
+
+def deposit_shares(orders: Sequence[Order], amount: int) -> dict[OrderId, Money] | None:
+    """Divide an amount that covers the orders' deposits but not their totals; else return ``None``.
+
+    Each order gets what it asks for now, and what is left goes to the first ones.
+    """
+    left = amount - sum(each.due_now.amount for each in orders)
+    if left < 0 or amount >= sum(each.outstanding.amount for each in orders):
+        return None
+    shares = {}
+    for order in orders:
+        more = min(left, order.outstanding.amount - order.due_now.amount)
+        shares[order.id] = Money(order.due_now.amount + more, order.currency)
+        left -= more
+    return shares
 
 
 def rest_request_time(tenant: Tenant, order: Order, at: datetime) -> datetime | None:

@@ -41,6 +41,12 @@ class SqlProductQueries(SqlQueries):
         by_id = {row.id: row for row in rows}
         return tuple(by_id[wanted] for wanted in product_ids if wanted in by_id)
 
+    async def has_made_to_order(self, tenant_id: TenantId) -> bool:
+        found = select(products.c.id).where(
+            products.c.tenant_id == tenant_id, products.c.active, products.c.lead_days > 0
+        )
+        return (await self._execute(tenant_id, found.limit(1))).first() is not None
+
     async def list(
         self,
         tenant_id: TenantId,

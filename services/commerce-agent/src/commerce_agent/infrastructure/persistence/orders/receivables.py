@@ -1,4 +1,4 @@
-"""SQL query for the orders that are part-paid or collected later."""
+"""SQL query for the orders for which a customer or a courier owes money."""
 
 from sqlalchemy import func, select
 
@@ -17,6 +17,8 @@ from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 
 _DUE = orders.c.outstanding
+_WITH_COURIER = orders.c.awaits_remittance
+_DUE_AT = func.coalesce(orders.c.due_at, orders.c.confirmed_at, orders.c.created_at).label("since")
 
 
 class SqlReceivableQueries(SqlQueries):
@@ -31,7 +33,8 @@ class SqlReceivableQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Receivables:
-        where = [orders.c.tenant_id == tenant_id, orders.c.is_on_credit, ~orders.c.is_test]
+        is_owed = (orders.c.is_on_credit | _WITH_COURIER) & (_DUE > 0)
+        where = [orders.c.tenant_id == tenant_id, is_owed, ~orders.c.is_test]
         if customer_id is not None:
             where.append(orders.c.customer_id == customer_id)
         shop = select(tenants.c.currency, tenants.c.timezone, func.platform_now()).where(
@@ -39,20 +42,21 @@ class SqlReceivableQueries(SqlQueries):
         )
         async with Transaction(self._database, tenant_id) as tx:
             currency, timezone, now = (await tx.connection.execute(shop)).one()
-            is_overdue = orders.c.due_at < start_of_day(now, timezone)
+            is_overdue = orders.c.is_on_credit & (orders.c.due_at < start_of_day(now, timezone))
             if overdue_only:
                 where.append(is_overdue)
-            sums = select(func.count(), func.sum(_DUE), func.sum(_DUE).filter(is_overdue))
-            count, total, overdue = (
+            due = func.sum(_DUE)
+            sums = select(func.count(), due, due.filter(is_overdue), due.filter(_WITH_COURIER))
+            count, total, overdue, held = (
                 await tx.connection.execute(sums.select_from(orders).where(*where))
             ).one()
             query = (
                 select(orders, customers.c.name, customers.c.phone)
-                .add_columns(_DUE.label("due"), is_overdue.label("is_overdue"))
+                .add_columns(_DUE_AT, is_overdue.label("is_overdue"))
                 .join_from(orders, customers)
                 .where(*where)
             )
-            key = {"due_at": orders.c.due_at, "id": orders.c.id}
+            key = {"due_at": _DUE_AT, "id": orders.c.id}
             page = await select_page(tx.connection, query, limit, cursor, **key)
         return Receivables(
             page=page.map(
@@ -64,11 +68,14 @@ class SqlReceivableQueries(SqlQueries):
                     customer_phone=row["phone"],
                     total=Money(row["total"], currency),
                     paid=Money(row["paid"], currency),
-                    due=Money(row["due"], currency),
+                    due=Money(row["outstanding"], currency),
+                    due_at=row["since"],
+                    held_by_courier=row["awaits_remittance"],
                     fulfilment_status=FulfilmentStatus(row["fulfilment_status"]),
                 )
             ),
             count=count,
             total=Money(int(total or 0), currency),
             overdue=Money(int(overdue or 0), currency),
+            held_by_couriers=Money(int(held or 0), currency),
         )

@@ -12,7 +12,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.application.ports.payments.gateway import TransactionStatus
 from commerce_agent.application.ports.payments.stores import ProviderOperation
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound, ReportedSettlement
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payments import (
     Balance,
     LedgerAccount,
@@ -23,6 +23,7 @@ from commerce_agent.domain.value_objects.payments import (
 )
 from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import (
     ledger_entries,
     payment_events,
@@ -71,6 +72,13 @@ class SqlPaymentRepository(TenantStore):
 
     async def receipts_of(self, order_id: OrderId) -> Sequence[Payment]:
         return await self._select(concerns_order(self._tenant_id, order_id))
+
+    async def find_unapplied(self, customer_id: CustomerId) -> Payment | None:
+        theirs = select(orders.c.id).filter_by(
+            tenant_id=self._tenant_id, customer_id=customer_id, is_test=False
+        )
+        found = await self._select(payments.c.order_id.in_(theirs) & (payments.c.unapplied > 0))
+        return next(iter(found), None)
 
     def add(self, payment: Payment) -> None:
         self._identity_map.add(payment)

@@ -13,6 +13,7 @@ from commerce_agent.application.services.payments.proofs import PaymentProofServ
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.payments.deposits import deposit_shares
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.text import BadText
@@ -95,13 +96,14 @@ async def approve(
     amount = None
     if form.amount is not None:
         amount = Money(parse_positive("amount", form.amount, order.currency), order.currency)
+    covers_deposit = amount is not None and deposit_shares([order], amount.amount) is not None
     try:
         await view.payment_proofs.approve(
             view.tenant_id,
             order_id,
             actor=view.caller.name,
             amount=amount,
-            allow_partial=form.allow_partial,
+            allow_partial=form.allow_partial or covers_deposit,
             allow_overpayment=form.allow_overpayment,
             as_unapplied=form.as_unapplied,
             honour_voucher=form.honour_voucher,

@@ -1,6 +1,6 @@
 """Recording money for one order or several. Money that does not fit leads to a question."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, datetime, time
 from typing import Annotated, Final, Literal
 
@@ -16,6 +16,7 @@ from commerce_agent.application.services.payments.receipts import BadReceipt, ac
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from commerce_agent.domain.services.payments.deposits import deposit_shares
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
@@ -181,7 +182,11 @@ async def _record(view: View, form: RecordForm, orders: Sequence[Order]) -> Resp
         expected_receipts=form.receipts,
     )
     kept = Money(min(amount, max(due - fee, 0)) if "change" in answers else amount, currency)
-    question = await _book(view, orders, form.method, kept, options)
+    shares = (
+        None if is_unapplied or answers & {"fee", "waive"} else deposit_shares(orders, amount + fee)
+    )
+    claims = shares or dict.fromkeys(each.id for each in orders)
+    question = await _book(view, claims, form.method, kept, options)
     if question is None:
         if is_unapplied:
             return done(_("Recorded. Refund it, or use it for another order."))
@@ -208,7 +213,7 @@ async def _record(view: View, form: RecordForm, orders: Sequence[Order]) -> Resp
 
 async def _book(
     view: View,
-    orders: Sequence[Order],
+    claims: Mapping[OrderId, Money | None],
     method: ManualMethod,
     amount: Money,
     options: ReceiptOptions,
@@ -217,7 +222,7 @@ async def _book(
     try:
         await view.manual_payments.record_many(
             view.tenant_id,
-            dict.fromkeys(each.id for each in orders),
+            claims,
             method=method,
             amount=amount,
             actor=view.caller.name,
@@ -229,7 +234,7 @@ async def _book(
             raise FieldError("amount", error_message(error)) from error
         return "less" if is_less else "more"
     except (AlreadyPaid, NothingToPay, OutOfStock, VoucherRefused) as error:
-        if len(orders) > 1:
+        if len(claims) > 1:
             message = _(
                 "Order %(number)s no longer waits for payment. Nothing was recorded.",
                 number=error.data.get("number", ""),

@@ -1,14 +1,21 @@
 """``/console/settings/payment-methods``: the ways in which customers can pay."""
 
+from dataclasses import replace
 from datetime import timedelta
 from itertools import zip_longest
-from typing import Annotated, Final
+from typing import Annotated, Final, Literal
 
 from fastapi import Form, Response, UploadFile
 from pydantic import Field
 
+from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.domain.services.pricing import MAX_FEE
-from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS, BadDeposit, DepositSettings
+from commerce_agent.domain.value_objects.deposits import (
+    MAX_DUE_DAYS,
+    ROUNDING_STEP,
+    BadDeposit,
+    DepositSettings,
+)
 from commerce_agent.domain.value_objects.payments import (
     MAX_BANK_ACCOUNTS,
     VIRTUAL_ACCOUNTS,
@@ -21,6 +28,7 @@ from commerce_agent.domain.value_objects.payments import (
 )
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.application.services.product_images import InvalidProductImage
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
@@ -62,11 +70,12 @@ class MethodsForm(FormModel):
     deposit: str = Field(default="", max_length=limits.AMOUNT)
     deposit_from: str = Field(default="", max_length=limits.AMOUNT)
     due_days: int | None = Field(default=None, ge=1, le=MAX_DUE_DAYS)
-    """Without it, the deposit terms stay as they are."""
+    deposit_scope: Literal["made_to_order", "all"] | None = None
+    rounds_deposit: bool = False
 
 
 @router.get("")
-async def methods_page(view: CurrentView) -> Response:
+async def methods_page(view: CurrentView, products: Service[ProductQueries]) -> Response:
     settings = await view.payment_settings.get(view.tenant_id)
     accounts = await view.payment_accounts.list(view.tenant_id)
     provider = next((each for each in accounts if each.is_default), None)
@@ -76,6 +85,7 @@ async def methods_page(view: CurrentView) -> Response:
         "console/setup/payment_methods.html",
         settings=settings,
         deposit=deposit_input(settings.deposits.rule, view.shop.currency),
+        deposit_scope=await _deposit_scope(view, products, settings.deposits),
         provider=provider,
         provider_accounts=[each for each in accounts if each.provider in _PROVIDERS],
         webhook_of=view.addresses.payment_webhook,
@@ -97,7 +107,9 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
     accounts = _bank_accounts(form)
     if PaymentMethod.BANK_TRANSFER in form.methods and not accounts:
         raise FieldError("number", _("Enter the account that customers transfer to."))
-    deposits = _deposit_terms(form, view.shop.currency)
+    deposits = _deposit_terms(
+        form, await view.deposits.settings(view.tenant_id), view.shop.currency
+    )
     image = await _qris_image(view, form)
     if PaymentMethod.QRIS in form.methods and not image:
         raise FieldError("qris_image", _("Add a photo of your QRIS code."))
@@ -118,8 +130,7 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
         view.caller.require_confirmation()
     async with all_or_nothing():
         await view.payment_settings.save(view.tenant_id, settings)
-        if deposits is not None:
-            await view.deposits.save_settings(view.tenant_id, deposits)
+        await view.deposits.save_settings(view.tenant_id, deposits)
     return step_done(view, _("Payment methods saved"))
 
 
@@ -154,13 +165,29 @@ async def _qris_image(view: View, form: MethodsForm) -> str:
         return await view.pictures.save(view.tenant_id, await upload.read())
 
 
-def _deposit_terms(form: MethodsForm, currency: str) -> DepositSettings | None:
-    if form.due_days is None:
-        return None
+async def _deposit_scope(view: View, products: ProductQueries, terms: DepositSettings) -> str:
+    """Return the saved choice, or propose made-to-order products to a shop that has any."""
+    if terms.rule is None:
+        is_limited = await products.has_made_to_order(view.tenant_id)
+    else:
+        is_limited = terms.made_to_order_only
+    return "made_to_order" if is_limited else "all"
+
+
+def _deposit_terms(form: MethodsForm, terms: DepositSettings, currency: str) -> DepositSettings:
+    """Return the form's terms, and the saved ones for a section that it does not have."""
     rule = parse_deposit("deposit", form.deposit, currency)
+    if form.deposit_scope is not None:
+        terms = replace(
+            terms,
+            made_to_order_only=rule is not None and form.deposit_scope == "made_to_order",
+            round_to=ROUNDING_STEP if form.rounds_deposit else 0,
+        )
+    elif rule is None and form.due_days is None:
+        return terms
     min_total = parse_money("deposit_from", form.deposit_from or "0", currency).amount
     with errors_on("deposit_from", BadDeposit):
-        return DepositSettings(rule=rule, min_total=min_total, due_days=form.due_days)
+        return replace(terms, rule=rule, min_total=min_total, due_days=form.due_days)
 
 
 def _cod_rule(form: MethodsForm, currency: str) -> CodRule:

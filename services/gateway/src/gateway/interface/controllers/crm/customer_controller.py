@@ -209,7 +209,7 @@ async def erase_customer(
     """Erase a customer and their conversations permanently.
 
     Finished orders remain, without the name. Returns 409 `customer_busy` if the customer has an
-    unfinished order or a message is being sent to them.
+    unfinished order, the shop holds unapplied money of theirs, or a message is being sent to them.
     """
     await customers.forget(tenant, customer_id)
 

@@ -92,7 +92,11 @@ async def list_receivables(
     customer_id: CustomerId | None = None,
     overdue: bool = False,
 ) -> ReceivablesResponse:
-    """List the orders that are part-paid or collected later, the earliest due date first."""
+    """List what the shop is owed, the earliest due date first.
+
+    These are the orders that are part-paid or collected later, and the delivered COD orders whose
+    money a courier still holds.
+    """
     found = await receivables.list(
         tenant, customer_id=customer_id, overdue_only=overdue, limit=limit, cursor=cursor
     )
