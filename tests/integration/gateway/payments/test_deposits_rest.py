@@ -76,5 +76,6 @@ async def test_a_customer_is_not_erased_while_the_shop_holds_her_money(orders_ap
 
     is_problem(refused, 409, "customer_busy")
     assert f"money on order {order['number']}" in refused.text
-    await orders_api.must("POST", f"/payments/{payment['id']}/refund", {"by_hand": True})
+    refund = f"/v1/crm/payments/{payment['id']}/refund"
+    await orders_api.http.post(refund, json={"by_hand": True}, headers=orders_api.key)
     assert (await orders_api.ask("DELETE", customer)).status_code == 204
