@@ -97,3 +97,14 @@ def test_new_terms_are_stored_where_an_earlier_release_does_not_look(days):
 
     assert row["deposits"] == {"rule": {}, "min_total": 0, "due_days": 7}
     assert to_deposit_settings(row) == settings
+
+
+def test_the_rest_follows_a_corrected_ready_day():
+    order = confirmed()
+    first, later = (ReadyDay((AT + timedelta(n)).date(), AT + timedelta(n)) for n in (3, 9))
+    order.ready = first
+    order.receive(1_000, at=AT, term=None)
+
+    order.correct(replace(order, ready=later), changed=("items",), actor="Dewi", at=AT, term=None)
+
+    assert order.due_at == later.starts_at

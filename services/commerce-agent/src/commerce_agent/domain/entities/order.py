@@ -126,7 +126,13 @@ class Order(Basket, Fulfilment):
         self._record(OrderCancelled(**self._event_fields(at), actor=actor, reason=cleaned_reason))
 
     def correct(
-        self, to: "Order", *, changed: tuple[str, ...], actor: str, at: datetime, term: timedelta
+        self,
+        to: "Order",
+        *,
+        changed: tuple[str, ...],
+        actor: str,
+        at: datetime,
+        term: timedelta | None,
     ) -> int:
         """Take the content of a corrected copy, and return the money that is now too much.
 
@@ -139,6 +145,8 @@ class Order(Basket, Fulfilment):
         previous = self.total
         if self.is_on_credit and self.due_at == self.delivery.scheduled_for:
             self.due_at = to.delivery.scheduled_for or self.due_at
+        elif self.is_on_credit and self.ready and to.ready and self.due_at == self.ready.starts_at:
+            self.due_at = to.ready.starts_at
         self.lines, self.delivery, self.note, self.ready = to.lines, to.delivery, to.note, to.ready
         self.charges, self.included_charges = to.charges, to.included_charges
         self.adjustments, self.refunds, self.corrected_at = to.adjustments, to.refunds, at

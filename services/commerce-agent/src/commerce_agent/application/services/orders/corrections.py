@@ -23,6 +23,7 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_overdue,
     resolve_unapplied,
 )
+from commerce_agent.application.services.payments.methods import is_amount_taken
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import check_task, correction_task
@@ -32,6 +33,7 @@ from commerce_agent.domain.entities.orders.errors import NoRequestWaiting
 from commerce_agent.domain.services.catalogue.line_prices import units_by_product
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.orders.changes import is_changeable
 from commerce_agent.domain.services.orders.corrections import (
     NothingToCorrect,
     OrderNotCorrectable,
@@ -183,13 +185,11 @@ async def _require_free(
     if not has_new_total:
         return
     require_repriceable(order, after)
-    if order.has_unique_amount and order.expires_at is not None:
-        amount = range(after.due_now.amount, after.due_now.amount + 1)
-        if await uow.orders.transfer_totals(amount, for_order=order):
-            raise OrderNotCorrectable(
-                "Another order waits for a transfer of the new total. Use Change the order.",
-                reason="amount_taken",
-            )
+    if is_changeable(order) and await is_amount_taken(uow, after):  # a change gets a new code
+        raise OrderNotCorrectable(
+            "Another order waits for a transfer of the new total. Use Change the order.",
+            reason="amount_taken",
+        )
 
 
 async def _apply(
