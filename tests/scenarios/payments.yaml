@@ -62,6 +62,8 @@ chat:
   - customer: ya
   - pays: exactly
   - customer: batalin pesanan saya dong
+  - reply: [Permintaan pembatalan]
+  - reply_lacks: ["/\\* dibatalkan/"]
 ends:
   orders:
     - {status: paid}

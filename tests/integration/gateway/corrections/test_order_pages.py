@@ -44,19 +44,25 @@ async def test_nothing_holds_the_id_of_a_hidden_chat(http, clothes, gateway_db, 
     unpaid = {"customer_id": customer, "items": [clothes.item("GAMIS-L")]}
     await clothes.must("POST", "/orders/place", unpaid | {"delivery": {"method": "pick_up"}})
     await gateway_db.execute(
-        "UPDATE tickets SET conversation_id = $2 WHERE tenant_id = $1 AND payment_id IS NULL",
+        "UPDATE tickets SET conversation_id = CASE WHEN payment_id IS NULL THEN $2::uuid END"
+        " WHERE tenant_id = $1",
         *(shop.id, chat.id),
     )
     _, browser = await console_member(gateway_db, shop, "agent", sees="own")
     _, bearer = await a_member(gateway_db, shop, sees="own")
     assert str(chat.id) in await text_of(http, f"/console{path}", owner)
 
-    pages = {}
+    pages, opened = {}, set()
     waiting = [f"/console/{each}" for each in ("orders", "returns", "tickets", "payments")]
     waiting += [f"/console/customers/{customer}", f"/console/orders/new?customer={customer}"]
+    for row in await gateway_db.fetch("SELECT id FROM tickets WHERE tenant_id = $1", shop.id):
+        waiting += [f"/console/tickets/{row[0]}", f"/console/payments/tickets/{row[0]}/actions"]
     while waiting:
         if (url := waiting.pop()) not in pages:
-            pages[url] = (await http.get(url, headers=browser)).text
+            response = await http.get(url, headers=browser)
+            assert not response.is_server_error, url
+            pages[url] = response.text
+            opened.update(re.findall(r"^/console/(\w+)/.*\w{8}-", url) * response.is_success)
             links = (each.replace("&amp;", "&") for each in LINK.findall(pages[url]))
             waiting += [each for each in links if re.search(r"[0-9a-f]{8}-|tab=", each)]
             assert len(pages) < 150
@@ -66,6 +72,5 @@ async def test_nothing_holds_the_id_of_a_hidden_chat(http, clothes, gateway_db, 
     for url in (f"{tenant}{of_customer}/timeline", "/v1/crm/tickets", "/v1/crm/payments"):
         pages[url] = await text_of(http, url, bearer)
 
-    for kind in ("orders", "returns", "tickets", "payments"):
-        assert any(re.match(rf"/console/{kind}/(tickets/)?[0-9a-f]{{8}}-", url) for url in pages)
+    assert opened >= {"orders", "customers", "returns", "tickets", "payments"}
     assert [url for url, text in pages.items() if str(chat.id) in text] == []

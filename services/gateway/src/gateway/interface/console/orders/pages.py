@@ -184,11 +184,6 @@ async def packing_slip(view: CurrentView, order_id: OrderId) -> Response:
     return view.fragment("console/orders/packing_slip.html", overview=overview)
 
 
-def awaits_money(order: Order) -> bool:
-    """Check whether money would pay the order, provided that no change has replaced it."""
-    return order.status.can_transition_to(OrderStatus.PAID) and order.called_off is None
-
-
 async def receipts_of(view: View, order_id: OrderId) -> Sequence[Payment]:
     """Return an order's payments, newest first, with those of other orders that paid it."""
     payments = view.payment_queries

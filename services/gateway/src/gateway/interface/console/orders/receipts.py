@@ -26,7 +26,7 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.orders.actions import order_dialog
-from gateway.interface.console.orders.pages import awaits_money, receipts_of
+from gateway.interface.console.orders.pages import receipts_of
 from gateway.interface.console.orders.recording import ReceiptFields, account_names
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
@@ -170,7 +170,7 @@ async def apply_dialog(
     orders = [
         row.order
         for row in rows
-        if awaits_money(row.order)
+        if row.order.is_payable
         and row.order.is_test == source.is_test
         and not await overviews.find_replacement(row.order)
     ]

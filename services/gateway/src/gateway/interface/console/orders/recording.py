@@ -24,7 +24,7 @@ from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMe
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
-from gateway.interface.console.orders.pages import awaits_money, receipts_of
+from gateway.interface.console.orders.pages import receipts_of
 from gateway.interface.console.pricing.fields import parse_positive
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
@@ -90,7 +90,7 @@ async def record_dialog(view: CurrentView, order_id: OrderId) -> Response:
     return view.fragment(
         "console/orders/dialogs/record_payment.html",
         order=order,
-        is_stray=not awaits_money(order) or replacement is not None,
+        is_stray=not order.is_payable or replacement is not None,
         replacement=replacement,
         receipts=len(await receipts_of(view, order_id)),
         accounts=await account_names(view),
@@ -128,7 +128,7 @@ async def shared_dialog(
     ]
     return view.fragment(
         "console/orders/dialogs/shared_payment.html",
-        rows=[row for page in pages for row in reversed(page.data) if awaits_money(row.order)],
+        rows=[row for page in pages for row in reversed(page.data) if row.order.is_payable],
         has_more=any(page.next_cursor for page in pages),
         is_remittance=customer is None,
         accounts=await account_names(view),
