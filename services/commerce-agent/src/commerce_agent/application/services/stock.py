@@ -6,7 +6,8 @@ from uuid import UUID
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.errors import VariantNotFound
-from commerce_agent.domain.entities.catalogue.variant import validate_stock
+from commerce_agent.domain.entities.catalogue.variant import validate_price, validate_stock
+from commerce_agent.domain.services.catalogue.average_cost import average_cost
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
@@ -31,7 +32,7 @@ class ReceivedGoods:
     sku: str
     quantity: int
     cost: Money | None = None
-    """Of one unit. It becomes the variant's cost."""
+    """Of one unit. It enters the variant's average cost."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,8 +68,14 @@ class StockService:
             for sku, (product, variant) in found.items():
                 product.set_stock(variant.id, variant.on_hand + lines[sku].quantity, at=at)
                 if (cost := lines[sku].cost) is not None:
-                    product.change_variant(variant.id, cost=cost, at=at)
-                    costs[variant.id] = cost
+                    costs[variant.id] = validate_price(cost, variant.price.currency)
+                    average = average_cost(
+                        variant.stock,
+                        None if variant.cost is None else variant.cost.amount,
+                        added=lines[sku].quantity,
+                        added_cost=cost.amount,
+                    )
+                    product.change_variant(variant.id, cost=replace(cost, amount=average), at=at)
             uow.products.explain_stock(StockCause(MovementKind.RECEIVED, note, receipt_id, costs))
             await uow.commit()
 

@@ -12,11 +12,12 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.events.product_events import StockLow
+from commerce_agent.domain.services.catalogue.average_cost import average_cost
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
+from commerce_agent.infrastructure.persistence.orders.tables import order_lines, stock_movements
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.audit_actor import current_actor
 from shared.kernel.events import DomainEvent
@@ -61,6 +62,14 @@ _HELD_BY_RETURN = select(func.sum(stock_movements.c.reserved)).filter_by(
     variant_id=bindparam("variant"),
     return_id=bindparam("return"),
 )
+_COSTS = select(AVAILABLE, variants.c.cost, order_lines.c.cost).where(
+    *_BY_ID,
+    order_lines.c.tenant_id == variants.c.tenant_id,
+    order_lines.c.variant_id == variants.c.id,
+    order_lines.c.order_id == bindparam("order"),
+    order_lines.c.cost != variants.c.cost,
+)
+"""No row if the variant's cost and the order's are equal, or one is unknown."""
 _LOW = (
     select(variants.c.id, variants.c.product_id, AVAILABLE, LOW_STOCK_LIMIT, NOW)
     .join_from(variants, products)
@@ -122,6 +131,8 @@ class SqlStock(TenantStore):
         for (_, variant_id), wanted in _to_move(order):
             if await self._update(_PUT_BACK, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RETURNED, on_hand=wanted)
+                if order.fulfilment_status.is_dispatched:
+                    await self._average_in(order, variant_id, wanted)
 
     async def reserve_wanted(self, order: Order, order_return: Return) -> None:
         for (sku, variant_id), wanted in _wanted(order_return):
@@ -142,6 +153,7 @@ class SqlStock(TenantStore):
             if line.restocked and await self._lock_available(line.variant_id) is not None:
                 kind = MovementKind.RETURNED
                 await self._shift(order, order_return, line.variant_id, kind, line.restocked, 0)
+                await self._average_in(order, line.variant_id, line.restocked)
 
     async def received(self, receipt_id: UUID) -> dict[VariantId, int]:
         query = select(stock_movements.c.variant_id, stock_movements.c.on_hand).filter_by(
@@ -160,6 +172,16 @@ class SqlStock(TenantStore):
         values = {"tenant": self._tenant_id, "variant": variant_id}
         row = (await self._connection.execute(query, values)).first()
         return row[0] if row else 0
+
+    async def _average_in(self, order: Order, variant_id: VariantId, units: int) -> None:
+        """Value units that are back in stock at what the profit report gets back for them."""
+        key = self._key(order, variant_id)
+        if not order.is_test and (row := (await self._connection.execute(_COSTS, key)).first()):
+            available, cost, sold_at = row
+            average = average_cost(available - units, cost, added=units, added_cost=sold_at)
+            await self._connection.execute(
+                update(variants).where(*_BY_ID).values(cost=average), key
+            )
 
     async def _shift(
         self,

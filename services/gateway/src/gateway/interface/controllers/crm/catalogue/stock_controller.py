@@ -72,7 +72,7 @@ class StockMovementResponse(ResponseBody):
 class ReceivedGoodsBody(RequestBody):
     sku: str = Field(min_length=1, max_length=limits.SKU, pattern=r"^[!-~]+$")
     quantity: int = Field(strict=True, ge=1, le=MAX_STOCK)
-    cost: MoneyAmount | None = Field(default=None, description="Becomes the variant's unit cost.")
+    cost: MoneyAmount | None = Field(default=None, description="Enters the variant's average cost.")
 
 
 class GoodsReceiptCreate(RequestBody):
