@@ -76,6 +76,7 @@ tenants = Table(
     Column("cost_rates", JSONB, nullable=False, server_default=text("'{}'")),
     Column("two_factor_required", Boolean, nullable=False, server_default=text("false")),
     Column("checking_off", Boolean, nullable=False, server_default=text("false")),
+    timestamp_column("books_since"),  # when the shop was upgraded from 0.3; see order_facts.py
     CheckConstraint("deleting_since is null or status = 'suspended'", name="deleting_is_suspended"),
     CheckConstraint("status in ('active', 'suspended')", name="status"),
     CheckConstraint("slug ~ '^[a-z0-9][a-z0-9-]{0,62}$'", name="slug"),

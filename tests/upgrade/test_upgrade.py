@@ -47,6 +47,8 @@ def migrated_columns(release, table, row):
             return {"model", "price_in_per_million", "price_out_per_million"}  # retired seed models
         if table == "conversations" and row["address"] == CHATS["paid"]:
             return {"state"}  # it was left in `payment` after its order was paid
+    if table == "customers" and release is RELEASE_0_3:
+        return {"total_spent"}  # it counted shared money twice
     if table == "products":
         return {"search"}  # generated from the other columns
     if "WULAN" in str(row):  # what release 0.2 left of an erased customer

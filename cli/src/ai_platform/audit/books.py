@@ -60,8 +60,48 @@ RULES = (
             WHERE b.total > s.money + (
                 SELECT coalesce(sum(w.amount), 0)
                 FROM jsonb_to_recordset(o.write_offs) AS w (amount bigint, at timestamptz)
-                WHERE w.at <= s.at)
+                WHERE w.at <= s.at) + (
+                SELECT coalesce(sum(part::bigint), 0)
+                FROM jsonb_path_query(o.refunds, '$.done[*] ? (@.is_credit == true).shares[*]') c,
+                     unnest(ARRAY[c ->> 'net', c ->> 'service', c ->> 'tax']) AS part)
             """,
+    ),
+    Rule(
+        name="report-order-wrong",
+        promise="Over all days, the reports count a paid order's bill and tax less what came back.",
+        # A sale from before the shop's books_since keeps the figures that its release gave it.
+        query=f"""
+            SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
+                   'the reports count ' || f.amount || ' with tax ' || f.tax || ', the order '
+                   || o.total - back.amount || ' with tax ' || billed.tax - back.tax AS detail
+            FROM orders o JOIN tenants t ON t.id = o.tenant_id, LATERAL (
+                SELECT coalesce(sum(amount), 0) AS tax
+                FROM jsonb_to_recordset(o.charges || o.included_charges) c (kind text, amount int8)
+                WHERE kind = 'tax'
+            ) billed, LATERAL (
+                SELECT coalesce(sum(net + service + tax), 0) AS amount, coalesce(sum(tax), 0) AS tax
+                FROM jsonb_to_recordset(jsonb_path_query_array(o.refunds, '$.done[*].shares[*]'))
+                    s (net int8, service int8, tax int8)
+            ) back, LATERAL (
+                SELECT coalesce(sum(value * CASE
+                           WHEN metric = 'order_totals' THEN 1
+                           WHEN metric = 'refunded_tax' OR (metric, key) = ('profit', 'refunds')
+                           THEN -1 END), 0) AS amount,
+                       coalesce(sum(value * CASE
+                           WHEN metric = 'charges' AND key IN ('tax', 'included tax') THEN 1
+                           WHEN metric = 'refunded_tax' THEN -1 END), 0) AS tax,
+                       bool_or(is_outdated) AS is_outdated
+                FROM report_facts, jsonb_array_elements(figures) AS figure (e),
+                     LATERAL (SELECT e ->> 0, e ->> 1, (e ->> 2)::bigint) v (metric, key, value)
+                WHERE tenant_id = o.tenant_id AND subject_id = o.id
+            ) f
+            WHERE o.tenant_id = ANY(:tenants) AND o.status IN ({sql_list(PAID_STATUSES)})
+              AND o.refunds -> 'done' IS NOT NULL AND NOT f.is_outdated
+              AND o.created_at >= coalesce(t.books_since, '-infinity')
+              AND (f.amount, f.tax) <> (o.total - back.amount, billed.tax - back.tax)
+              AND NOT EXISTS (SELECT FROM report_changes
+                              WHERE tenant_id = o.tenant_id AND subject_id = o.id)
+            """,  # noqa: S608 - constants
     ),
     Rule(
         name="report-cash-wrong",

@@ -109,7 +109,7 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     }),
     "customers' order counts": Batch({
         OrderPaid | OrderRefunded | OrderReversed | OrderReopened | OrderCorrected
-        | PaymentRefunded: recount_orders,
+        | OrderPartPaid | OrderCancelled | PaymentRefunded: recount_orders,
     }),
 }  # fmt: skip
 """The steps run from top to bottom, which is also the order in which they take locks."""

@@ -27,6 +27,23 @@ async def a_sale_has_moved_to_the_day_before(story: Story) -> set[str]:
     return {f"order:{story.order}"}
 
 
+@plant("report-order-wrong")
+async def the_reports_count_tax_that_the_order_does_not_have(story: Story) -> set[str]:
+    await story.held_order()  # it waits for a refresh, so the shop's totals are not compared
+    total = await story.db.fetchval(
+        """UPDATE orders SET refunds = '{"done": []}' WHERE id = $1 RETURNING total""", story.order
+    )
+    await story.db.execute("DELETE FROM report_changes WHERE subject_id = $1", story.order)
+    await story.insert(
+        "report_facts",
+        subject_id=story.order,
+        day=story.began.date(),
+        figures=[["order_totals", "IDR", total], ["charges", "tax", 1]],
+        is_outdated=False,
+    )
+    return {f"order:{story.order}"}
+
+
 @plant("report-cash-wrong")
 async def the_reports_never_heard_of_a_receipt(story: Story) -> set[str]:
     await story.db.execute("DELETE FROM report_changes")

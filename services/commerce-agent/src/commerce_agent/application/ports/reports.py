@@ -52,12 +52,17 @@ class Metric(StrEnum):
     """By product id."""
     PRODUCT_SALES = "product_sales"
     """Minor units, by product id."""
+    UNITS_BACK = "units_back"
+    """Units that were sold and have left `PRODUCT_UNITS` because they came back, by product id."""
     VARIANT_UNITS = "variant_units"
     """By variant id."""
     VARIANT_SALES = "variant_sales"
     """Minor units, by variant id."""
     PROFIT = "profit"
-    """Minor units: the ``sales`` of items with a cost, that ``cost``, and ``uncosted`` sales."""
+    """Minor units: the ``sales`` of items with a cost, that ``cost``, and ``uncosted`` sales. For
+    the net profit also ``refunds`` without tax, ``lost`` goods and ``fees_on_deposits``."""
+    EXPENSES = "expenses"
+    """Minor units, by currency. They come from `ReportTotals.expenses_by_day`."""
     FUNNEL = "funnel"
     """Chats, by the stage they reached: ``chats``, ``started``, ``placed``, ``paid``."""
     OUTCOMES = "outcomes"
@@ -143,6 +148,12 @@ class ReportTotals(Protocol):
         self, tenant_id: TenantId, period: Period, zone: str
     ) -> Sequence[DayTotal]:
         """Count the messages that Meta delivered, by their pricing."""
+        ...
+
+    async def expenses_by_day(
+        self, tenant_id: TenantId, period: Period, zone: str
+    ) -> Sequence[DayTotal]:
+        """Sum the expenses that lower profit."""
         ...
 
     async def by_key(

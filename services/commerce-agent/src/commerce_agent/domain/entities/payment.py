@@ -148,6 +148,8 @@ class Payment(Aggregate):
     """The order whose money the requested refund takes first; ``None`` for the payment's own."""
     corrects: PaymentId | None = None
     """The reversed payment whose money this one holds, with another method, account or date."""
+    is_remittance: bool = False
+    """True if it was recorded for a COD order after dispatch, so that a courier collected it."""
     _postings: list[Posting] = field(default_factory=list, init=False, repr=False)
 
     @classmethod

@@ -304,7 +304,11 @@ class ReturnReasonRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GrossProfitRow:
-    """`gross_profit` = `sales_with_cost` - `cost`. Items without a cost are left out of it."""
+    """`gross_profit` = `sales_with_cost` - `cost`. Items without a cost are left out of it.
+
+    `net_profit` = `income` - `refunds` - `waived` - `cost` - `lost_goods` - `expenses`, without
+    tax. Its `income` includes the items without a cost.
+    """
 
     date: datetime.date
     gross_profit: Amount
@@ -312,17 +316,35 @@ class GrossProfitRow:
     cost: Amount
     margin: float | None
     sales_without_cost: Amount
+    income: Amount = _ZERO
+    refunds: Amount = _ZERO
+    waived: Amount = _ZERO
+    lost_goods: Amount = _ZERO
+    expenses: Amount = _ZERO
+    net_profit: Amount = _ZERO
 
     @classmethod
     def of(cls, day: datetime.date, sums: Sums, currency: str) -> Self:
         sales, cost, uncosted = (sums[Metric.PROFIT, key] for key in ("sales", "cost", "uncosted"))
+        bills = ChargesRow.of(day, sums, currency)
+        deposits = sums[Metric.KEPT_DEPOSITS, currency] + sums[Metric.PROFIT, "fees_on_deposits"]
+        income = bills.sales.amount - bills.tax.amount - bills.included_tax.amount + deposits
+        deducted = {
+            "refunds": sums[Metric.PROFIT, "refunds"],
+            "waived": sums[Metric.WRITE_OFFS, WriteOffKind.WAIVED],
+            "cost": cost,
+            "lost_goods": sums[Metric.PROFIT, "lost"],
+            "expenses": sums[Metric.EXPENSES, currency],
+        }
         return cls(
             date=day,
             gross_profit=Amount(sales - cost, currency),
             sales_with_cost=Amount(sales, currency),
-            cost=Amount(cost, currency),
             margin=_share(sales - cost, max(sales, 0)),
             sales_without_cost=Amount(uncosted, currency),
+            income=Amount(income, currency),
+            net_profit=Amount(income - sum(deducted.values()), currency),
+            **{name: Amount(value, currency) for name, value in deducted.items()},
         )
 
 

@@ -163,12 +163,13 @@ class Reports:
     async def returned_products(self) -> Ranking[ReturnedProductRow]:
         units = await self._top_keys(Metric.RETURNED_PRODUCTS)
         sold = await self._top_keys(Metric.PRODUCT_UNITS, keys=list(units))
+        back = await self._top_keys(Metric.UNITS_BACK, keys=list(units))
         rows = tuple(
             ReturnedProductRow(
                 product_id=each.id,
                 name=each.name,
                 units=units[str(each.id)],
-                units_sold=sold.get(str(each.id), 0),
+                units_sold=sold.get(str(each.id), 0) + back.get(str(each.id), 0),
             )
             for each in await self._products(units)
         )
@@ -200,7 +201,9 @@ class Reports:
 
     async def gross_profit(self) -> Series[GrossProfitRow]:
         row_of = partial(GrossProfitRow.of, currency=self.shop.currency)
-        return await self._series(row_of, Metric.PROFIT)
+        spent = await self.totals.expenses_by_day(self.shop.id, self.period, self.shop.timezone)
+        metrics = (Metric.PROFIT, Metric.CHARGES, Metric.KEPT_DEPOSITS, Metric.WRITE_OFFS)
+        return await self._series(row_of, *metrics, more=spent)
 
     async def hand_overs(self) -> Ranking[HandOverRow]:
         counts = await self._top_keys(Metric.HAND_OVERS)

@@ -83,16 +83,20 @@ _LOCK_CUSTOMER = text(
 _COUNT_ORDERS = text(
     f"""
     UPDATE customers SET (total_orders, total_spent) = (
-        SELECT count(*) FILTER (WHERE is_sale), coalesce(sum(coalesce((
-            SELECT sum(allocated) FROM payments
-            WHERE tenant_id = :tenant AND order_id = o.id AND allocated > 0),
-            total * CAST(is_sale AS integer))), 0)
+        SELECT count(*) FILTER (WHERE is_sale), coalesce(sum(
+            CASE WHEN (paid, write_offs, refunds) = (0, '[]', '{{}}') AND is_sale THEN total
+                 ELSE paid + (SELECT coalesce(sum(amount), 0)
+                              FROM jsonb_to_recordset(write_offs) w (kind text, amount int8)
+                              WHERE kind <> 'waived') END), 0)
         FROM orders o, LATERAL (SELECT adjustments -> 'exchange_of' IS NULL) exchange (is_sale)
         WHERE tenant_id = :tenant AND customer_id = :customer AND NOT is_test
-          AND status IN ({sql_list(PAID_STATUSES)}))
+          AND (status IN ({sql_list(PAID_STATUSES)}) OR (status = 'confirmed' AND NOT is_sale)))
     WHERE tenant_id = :tenant AND id = :customer
     """  # noqa: S608 - constants
 )
+"""A customer has spent what their paid orders hold, and what couriers kept of it. A replacement
+counts before it is paid in full, because its money has left the original. An order that a program
+marked as paid without a payment counts with its total."""
 
 
 class SqlCustomerRepository(TenantStore):

@@ -109,9 +109,11 @@ FOLLOW_UP_FIGURES: Final = f"""
             ('ratings', f.rating::text, (f.rating IS NOT NULL)::int)) m (metric, key, value)
         WHERE f.sent_at >= c.since
         UNION ALL
-        SELECT o.id, o.at, m.* FROM goods o, LATERAL (VALUES
-            ('recovered_orders', '', o.sign), ('recovered_sales', o.currency, o.sign * o.total)) m
-        WHERE EXISTS (
+        SELECT o.id, t.at, m.* FROM sales o, LATERAL (
+            VALUES (paid_at, 1), (coalesce(refunded_at, reversed_at), -1)
+        ) t (at, sign), LATERAL (VALUES
+            ('recovered_orders', '', sign), ('recovered_sales', o.currency, sign * o.total)) m
+        WHERE t.at IS NOT NULL AND EXISTS (
             SELECT FROM (SELECT id FROM conversations WHERE customer_id = (
                              SELECT customer_id FROM orders WHERE tenant_id = :tenant AND id = o.id)
                          OFFSET 0) c, LATERAL ({_SENT}) f
@@ -122,4 +124,4 @@ FOLLOW_UP_FIGURES: Final = f"""
                        AND l.order_id = o.id AND l.product_id = f.product_id)))
     )
 """  # noqa: S608 - constants
-"""Reads ``chats`` and ``goods``. A rating counts on the day of its question, and an order once."""
+"""Reads ``chats`` and ``sales``. A rating counts on the day of its question, and an order once."""

@@ -97,6 +97,7 @@ payments = Table(
     Column("moved", JSONB, nullable=False, server_default=text("'{}'")),
     Column("refund_order_id", UUID),
     Column("corrects", UUID),
+    Column("is_remittance", Boolean, nullable=False, server_default="false"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),

@@ -189,7 +189,8 @@ WHEN ((OLD.status IN ('paid', 'processing', 'shipped', 'delivered'))
       <> (NEW.status IN ('paid', 'processing', 'shipped', 'delivered')))
 EXECUTE FUNCTION record_sale();
 
--- Record that an order was cancelled while it held money. What stays on it is a kept deposit.
+-- Record that an order was cancelled while it held money, or after some of its goods were refunded
+-- or credited. What stays on it is a kept deposit, and goods that were not restocked are lost.
 CREATE FUNCTION record_cancellation() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN
@@ -200,5 +201,6 @@ END
 $$;
 
 CREATE TRIGGER record_cancellation AFTER UPDATE OF status ON orders
-FOR EACH ROW WHEN (OLD.status <> 'cancelled' AND NEW.status = 'cancelled' AND NEW.paid > 0)
+FOR EACH ROW WHEN (OLD.status <> 'cancelled' AND NEW.status = 'cancelled'
+                   AND (NEW.paid > 0 OR NEW.refunds -> 'done' IS NOT NULL))
 EXECUTE FUNCTION record_cancellation();

@@ -1,7 +1,8 @@
 """The metrics of orders, as SQL over the ledger and ``sale_entries``.
 
-Both are append-only, and every figure counts at the time of an entry. An order's present status is
-never read, so nothing that happens to it changes an earlier day.
+Both are append-only, and every figure counts at the time of an entry, so nothing that happens to an
+order changes an earlier day. For the same reason, a rule that release 0.3 did not have applies only
+from the shop's ``books_since``.
 """
 
 from datetime import datetime, time
@@ -12,7 +13,17 @@ from sqlalchemy import CompoundSelect, func, select, union
 
 from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.infrastructure.persistence.payments.tables import ledger_entries, payments
-from commerce_agent.infrastructure.persistence.reports.return_facts import EXCHANGES, TAKEN_BACK
+from commerce_agent.infrastructure.persistence.reports.profit_facts import (
+    LOST_GOODS,
+    PROFIT,
+    SALES_BACK,
+)
+from commerce_agent.infrastructure.persistence.reports.return_facts import (
+    GOODS_BACK,
+    LINES,
+    OFF_BILLS,
+    SHARES,
+)
 from commerce_agent.infrastructure.persistence.reports.tables import sale_entries
 from shared.kernel.ids import TenantId
 
@@ -32,15 +43,16 @@ IS_CORRECTED: Final = """
 
 _MOVES = f"""
     moves AS MATERIALIZED (
-        SELECT o.id, e.currency, -e.amount AS amount, {METHOD} AS method,
+        SELECT o.id, e.currency, -e.amount AS amount,
+               CASE WHEN p.is_remittance THEN 'cod' ELSE {METHOD} END AS method,
                -- the cash book dates a posting by this side, which may lie a microsecond apart
                CASE WHEN side.account IN ('captured', 'refunded') THEN side.created_at
                     ELSE greatest(side.created_at, e.created_at) END AS at,
                CASE WHEN e.account = 'unapplied' OR EXISTS (
                         SELECT FROM sale_entries v WHERE v.tenant_id = :tenant AND v.order_id = o.id
                           AND v.payment_id = p.id AND v.at >= e.created_at) THEN 'unapplied'
-                    WHEN e.amount < 0 THEN 'sales'
                     WHEN side.account = 'refunded' THEN 'refunds'
+                    WHEN e.amount < 0 THEN 'sales'
                     WHEN side.account = 'unapplied' THEN 'taken_off'
                     -- a correction's two entries cancel out, so that it is no sale
                     WHEN {IS_CORRECTED} THEN 'sales'
@@ -56,7 +68,7 @@ _MOVES = f"""
             SELECT account, created_at FROM ledger_entries
             WHERE tenant_id = :tenant AND posting_id = e.posting_id AND id <> e.id LIMIT 1
         ) side, LATERAL (
-            SELECT id, order_id, account_id, method FROM payments
+            SELECT id, order_id, account_id, method, is_remittance FROM payments
             WHERE tenant_id = :tenant AND id = e.payment_id OFFSET 0
         ) p, LATERAL (
             SELECT payment_method FROM orders WHERE tenant_id = :tenant AND id = p.order_id OFFSET 0
@@ -68,17 +80,24 @@ order on which its payment was entered."""
 
 _SALES = """
     sales AS MATERIALIZED (
-        SELECT o.id, o.currency, o.confirmed_at, o.write_offs, b.lines,
+        SELECT o.id, o.currency, o.confirmed_at, o.write_offs, o.books_since, b.lines,
                coalesce(b.total, o.total) AS total,
                coalesce(b.subtotal, o.subtotal) AS subtotal,
                coalesce(b.charges, o.charges) AS charges,
                coalesce(b.included_charges, o.included_charges) AS included_charges,
-               coalesce(b.refunds, o.refunds) AS refunds, s.at AS paid_at, s.ended_at,
-               CASE WHEN s.at > CAST(o.earlier_bills -> 0 ->> 'sold_at' AS timestamptz)
+               coalesce(b.refunds, o.refunds) AS refunds, s.at AS paid_at,
+               (SELECT coalesce(sum(amount), 0)
+                FROM jsonb_to_recordset(o.write_offs) w (kind text, amount int8, at timestamptz)
+                WHERE kind = 'waived' AND w.at <= s.at) AS waived,
+               CASE WHEN s.at >= o.books_since
+                      OR s.at > CAST(o.earlier_bills -> 0 ->> 'sold_at' AS timestamptz)
                     THEN 'epoch' ELSE s.at END AS refunds_from,
-               CASE s.ending WHEN 'reversed' THEN s.ended_at END AS reversed_at
+               CASE s.ending WHEN 'refunded' THEN s.ended_at END AS refunded_at,
+               coalesce(CASE s.ending WHEN 'reversed' THEN s.ended_at END,
+                        s.sold_again_at) AS reversed_at
         FROM sold o, LATERAL (
-            SELECT kind, at, lead(at) OVER w AS ended_at, lead(kind) OVER w AS ending
+            SELECT kind, at, lead(at) OVER w AS ended_at, lead(kind) OVER w AS ending,
+                   lead(at, 2) OVER w AS sold_again_at
             FROM sale_entries WHERE tenant_id = :tenant AND order_id = o.id
               AND kind NOT IN ('voided', 'cancelled')
             WINDOW w AS (ORDER BY at, kind)) s
@@ -91,27 +110,13 @@ _SALES = """
     ), bills AS (
         SELECT s.*, t.* FROM sales s, LATERAL (VALUES (paid_at, 1), (reversed_at, -1)) t (at, sign)
         WHERE t.at IS NOT NULL
-    ), goods AS (
-        SELECT s.*, t.* FROM sales s, LATERAL (VALUES (paid_at, 1), (ended_at, -1)) t (at, sign)
-        WHERE t.at IS NOT NULL
     )
 """
-"""Each time that an order was paid in full. A reversal takes back its bill and its goods; a full
-refund only the goods, because refunds are a line of their own. A correction is a reversal and a new
-sale, which counts the earlier refunds again. Each sale has the bill of its time."""
+"""Each time that an order was paid in full, with the bill of that time. A reversal takes back all
+that the sale counted, and the next sale counts the earlier refunds again. A correction is such a
+pair, and so is the reversal of a full refund."""
 
-_LINES = """
-    SELECT position, product_id, variant_id, quantity, unit_price, cost, net FROM order_lines
-    WHERE tenant_id = :tenant AND order_id = o.id AND o.lines IS NULL
-    UNION ALL
-    SELECT * FROM jsonb_to_recordset(o.lines) l (
-        position int, product_id uuid, variant_id uuid, quantity int, unit_price int8, cost int8,
-        net int8)
-    OFFSET 0
-"""
-"""The lines of the sale ``o``."""
-
-_BILLS = """
+_BILLS = f"""
     SELECT o.id, o.at, f.metric, f.key, o.sign * f.value FROM bills o, LATERAL (
         VALUES ('orders_paid', '', 1), ('order_totals', o.currency, o.total),
                ('charges', 'subtotal', o.subtotal)
@@ -130,86 +135,80 @@ _BILLS = """
         SELECT 'method_orders', 'none', 1 WHERE o.total = (
             SELECT coalesce(sum(amount), 0)
             FROM jsonb_to_recordset(o.write_offs) w (amount int8, at timestamptz)
-            WHERE w.at <= o.paid_at)
+            WHERE w.at <= o.paid_at) + (
+            SELECT coalesce(sum(net + service + tax), 0) FROM ({SHARES}) shares
+            WHERE kind = 'credit' AND at <= o.paid_at)
     ) f (metric, key, value)
     UNION ALL
-    SELECT o.id, greatest(o.at, f.at), f.metric, f.key, o.sign * f.value FROM bills o, LATERAL (
-        SELECT at, 'write_offs', kind, amount
-        FROM jsonb_to_recordset(o.write_offs) w (kind text, amount int8, at timestamptz)
-        UNION ALL
-        SELECT r.at, 'refunded_tax', '', s.tax
-        FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb,
-                                                         is_exchange boolean),
-            jsonb_to_recordset(r.shares) s (tax int8)
-        WHERE r.is_exchange IS NULL AND r.at >= o.refunds_from
-    ) f (at, metric, key, value) WHERE f.at <= coalesce(o.reversed_at, 'infinity')
-"""
-"""The parts of bills. Only a voucher's discount has a label. A refund returns tax only while the
-bill counts, so that of a deposit returns none."""
-
-_PROFIT = f"""
-    SELECT o.id, greatest(o.at, step.at), f.metric, f.key, o.sign * f.value FROM bills o, LATERAL (
-        SELECT o.subtotal + coalesce(sum(amount), 0) AS net FROM (
-            SELECT amount FROM jsonb_to_recordset(o.charges) c (kind text, amount int8)
-            WHERE kind = 'discount'
-            UNION ALL
-            SELECT -amount FROM jsonb_to_recordset(o.included_charges) c (amount int8)) parts
-    ) items, LATERAL (
-        SELECT position, quantity, cost, coalesce(
-            net, round(items.net * quantity * unit_price / greatest(o.subtotal, 1))::int8) AS net
-        FROM ({_LINES}) lines
-    ) l, LATERAL (
-        SELECT o.paid_at, l.net, l.quantity
-        UNION ALL
-        SELECT r.at, -s.net, -coalesce(s.restocked, 0)
-        FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb,
-                                                         is_exchange boolean),
-            jsonb_to_recordset(r.shares) s (item text, net int8, restocked int)
-        WHERE s.item = (l.position + 1)::text
-          AND (r.at >= o.refunds_from OR r.is_exchange)
-          AND r.at <= coalesce(o.reversed_at, 'infinity')
-        UNION ALL
-        -- an earlier release did not record the parts of a refund
-        SELECT o.ended_at, -l.net, -l.quantity
-        WHERE o.ended_at IS NOT NULL AND o.reversed_at IS NULL AND o.refunds -> 'done' IS NULL
-    ) step (at, net, units), LATERAL (
-        VALUES ('profit', CASE WHEN l.cost IS NULL THEN 'uncosted' ELSE 'sales' END, step.net),
-               ('profit', 'cost', coalesce(l.cost, 0) * step.units)
-    ) f (metric, key, value)
+    SELECT o.id, greatest(o.at, w.at), 'write_offs', w.kind, o.sign * w.amount
+    FROM bills o, jsonb_to_recordset(o.write_offs) w (kind text, amount int8, at timestamptz)
+    WHERE w.at <= coalesce(o.reversed_at, 'infinity')
+    UNION ALL
+    SELECT o.id, o.at, f.metric, f.key::text, o.sign * f.value FROM bills o, LATERAL ({LINES}) l,
+        LATERAL (VALUES ('product_units', l.product_id, l.quantity),
+                        ('product_sales', l.product_id, l.quantity * l.unit_price),
+                        ('variant_units', l.variant_id, l.quantity),
+                        ('variant_sales', l.variant_id, l.quantity * l.unit_price)
+        ) f (metric, key, value) WHERE l.variant_id IS NOT NULL
 """  # noqa: S608 - constants
-"""The parts of gross profit. A refund takes back its sales, and the cost of restocked units."""
+"""The parts and the goods of bills. Only a voucher's discount has a label."""
 
-_METHOD_ORDERS = """
+_CHANGES_OF_TOTALS = f"""
+    SELECT o.id, greatest(o.at, t.at), metric, key, CAST(o.sign * change AS int8)
+    FROM bills o, LATERAL (
+        SELECT at, metric, key, total - lag(total, 1, 0::numeric) OVER w AS change
+        FROM ({GOODS_BACK} UNION ALL {SALES_BACK}) totals (at, part, metric, key, total)
+        WHERE total IS NOT NULL WINDOW w AS (PARTITION BY part, metric, key ORDER BY at)) t
+"""  # noqa: S608 - constants
+"""The figures that have an upper limit are defined as running totals, and count as they change."""
+
+_METHOD_ORDERS = f"""
     SELECT id, at, 'method_orders', method, counts - lag(counts, 1, 0) OVER w FROM (
         SELECT id, at, method, (sum(amount) OVER w > 0 AND sum(sign) OVER w > 0)::int AS counts
         FROM (SELECT id, at, method, amount, 0 AS sign FROM applied a
               WHERE metric <> 'taken_off'
-                 OR NOT EXISTS (SELECT FROM exchanges x WHERE x.id = a.id AND x.at <= a.at)
+                 OR NOT EXISTS (SELECT FROM sold o, LATERAL ({SHARES}) x
+                                WHERE o.id = a.id AND x.kind = 'exchange' AND x.at <= a.at)
               UNION ALL
               SELECT id, at, method, 0, sign
               FROM bills JOIN (SELECT DISTINCT id, method FROM applied) used USING (id)) steps
         WINDOW w AS (PARTITION BY id, method ORDER BY at)
     ) states WINDOW w AS (PARTITION BY id, method ORDER BY at)
-"""
+"""  # noqa: S608 - constants
 """An order counts for a method while it is paid in full and holds money of that method, or has
 passed it to a replacement."""
 
 _KEPT_DEPOSITS = """
-    SELECT m.id, greatest(m.at, c.at), 'kept_deposits', m.currency, m.amount FROM moves m, LATERAL (
-        SELECT at FROM sale_entries
-        WHERE tenant_id = :tenant AND order_id = m.id AND kind = 'cancelled' LIMIT 1) c
-    WHERE m.metric <> 'unapplied' AND (m.metric <> 'refunds' OR m.at < c.at)
+    SELECT id, greatest(at, cancelled_at), 'kept_deposits', currency, amount
+    FROM of_cancelled WHERE is_kept
+    UNION ALL
+    SELECT id, at, 'profit', 'refunds', -amount FROM of_cancelled WHERE NOT is_kept
+    UNION ALL
+    SELECT id, cancelled_at, 'profit', 'fees_on_deposits', w.amount FROM (
+        SELECT id, cancelled_at FROM of_cancelled WHERE is_kept GROUP BY 1, 2 HAVING sum(amount) > 0
+    ) kept JOIN sold USING (id), jsonb_to_recordset(write_offs) w (kind text, amount int8)
+    WHERE w.kind = 'collection_fee'
 """
-"""What an order still holds when it is cancelled. A later refund is a line of its own."""
+"""What an order still holds when it is cancelled. A later refund is a line of its own. A fee that
+was withheld from the deposit is an expense, so it is income too."""
 
 ORDER_FIGURES: Final = f"""
     sold AS MATERIALIZED (
         SELECT o.* FROM changed, LATERAL (
             SELECT id, currency, total, confirmed_at, subtotal, charges, included_charges, refunds,
-                   write_offs, earlier_bills, adjustments -> 'exchange_of' IS NULL AS is_sale
+                   write_offs, earlier_bills, adjustments -> 'exchange_of' IS NULL AS is_sale,
+                   is_reversed, fulfilment_status IN ('shipped', 'delivered') AS has_left,
+                   (SELECT coalesce(books_since, '-infinity') FROM tenants
+                    WHERE id = :tenant) AS books_since
             FROM orders WHERE tenant_id = :tenant AND id = changed.id AND NOT is_test OFFSET 0) o
-    ), {_MOVES}, {_SALES}, {EXCHANGES}, applied AS (
+    ), {_MOVES}, {_SALES}, applied AS (
         SELECT * FROM moves WHERE metric NOT IN ('refunds', 'unapplied')
+    ), of_cancelled AS (
+        SELECT m.*, c.at AS cancelled_at, m.metric <> 'refunds' OR m.at < c.at AS is_kept
+        FROM moves m, LATERAL (
+            SELECT at FROM sale_entries
+            WHERE tenant_id = :tenant AND order_id = m.id AND kind = 'cancelled' LIMIT 1) c
+        WHERE m.metric <> 'unapplied'
     ), all_figures AS (
         SELECT id, confirmed_at AS at, 'orders_placed' AS metric, '' AS key, 1::bigint AS value
         FROM sold WHERE confirmed_at IS NOT NULL
@@ -218,19 +217,13 @@ ORDER_FIGURES: Final = f"""
                CASE WHEN metric IN ('sales', 'unapplied') THEN amount ELSE -amount END FROM moves
         UNION ALL
         SELECT id, at, 'method_sales', method, amount FROM applied
-        UNION ALL
-        SELECT o.id, o.at, f.metric, f.key::text, o.sign * f.value FROM goods o,
-            LATERAL ({_LINES}) l,
-            LATERAL (VALUES ('product_units', l.product_id, l.quantity),
-                            ('product_sales', l.product_id, l.quantity * l.unit_price),
-                            ('variant_units', l.variant_id, l.quantity),
-                            ('variant_sales', l.variant_id, l.quantity * l.unit_price)
-            ) f (metric, key, value)
-        UNION ALL {_PROFIT}
         UNION ALL {_BILLS}
+        UNION ALL {OFF_BILLS}
+        UNION ALL {PROFIT}
+        UNION ALL {LOST_GOODS}
+        UNION ALL {_CHANGES_OF_TOTALS}
         UNION ALL {_METHOD_ORDERS}
         UNION ALL {_KEPT_DEPOSITS}
-        UNION ALL {TAKEN_BACK}
     ), order_figures AS (
         SELECT * FROM all_figures
         WHERE metric NOT IN ('orders_placed', 'orders_paid', 'method_orders')

@@ -1,71 +1,130 @@
-"""The figures of returns, and those that they take back from their orders.
+"""What came back from a sale, and the figures of returns.
 
-A replacement adds its own bill and goods, so the exchanged units leave those of the original.
+A refund, an exchange and a credit are entries in ``orders.refunds``. Only a refund pays money out.
+The other two lower the bill: a replacement has a bill of its own, and a credit was never paid.
+
+A fragment that reads ``o`` expects a row of ``sales`` in `order_facts`.
 """
 
 from typing import Final
 
-EXCHANGES: Final = """
-    exchanges AS MATERIALIZED (
-        SELECT o.id, r.at, s.* FROM sold o,
-            jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb,
-                                                       is_exchange boolean),
-            jsonb_to_recordset(r.shares) s (item text, quantity int, net int8, service int8,
-                                            tax int8, discount int8)
-        WHERE r.is_exchange
-    )
+LINES: Final = """
+    SELECT position, product_id, variant_id, quantity, unit_price, cost, net FROM order_lines
+    WHERE tenant_id = :tenant AND order_id = o.id AND o.lines IS NULL
+    UNION ALL
+    SELECT * FROM jsonb_to_recordset(o.lines) l (
+        position int, product_id uuid, variant_id uuid, quantity int, unit_price int8, cost int8,
+        net int8)
+    OFFSET 0
 """
+"""The lines of the sale ``o``."""
 
-TAKEN_BACK: Final = """
+SHARES: Final = """
+    SELECT r.at, CASE WHEN r.is_exchange THEN 'exchange' WHEN r.is_credit THEN 'credit'
+                      ELSE 'refund' END AS kind, s.*
+    FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb,
+                                                     is_exchange boolean, is_credit boolean),
+        jsonb_to_recordset(r.shares) s (item text, quantity int, net int8, service int8, tax int8,
+                                        discount int8, restocked int)
+"""
+"""The shares of all entries of ``o``. Those of an entry that reverses a refund are negative."""
+
+TAKEN: Final = f"""
+    SELECT greatest(at, o.paid_at) AS at, kind, item, quantity, net, service, tax, discount,
+           restocked
+    FROM ({SHARES}) shares
+    WHERE (at >= o.refunds_from OR kind <> 'refund') AND at <= coalesce(o.reversed_at, 'infinity')
+    UNION ALL
+    SELECT o.refunded_at, 'rest', NULL, 0, 0, 0, 0, 0, 0 WHERE o.refunded_at IS NOT NULL
+"""  # noqa: S608 - constants
+"""The shares that the sale ``o`` counts, none before it was paid. When it is refunded in full, a
+row of the kind ``rest`` stands for whatever they have left of it."""
+
+ARRIVED: Final = """
+    SELECT r.received_at AS at, l.* FROM (
+        SELECT received_at, lines FROM returns
+        WHERE tenant_id = :tenant AND order_id = o.id AND received_at IS NOT NULL OFFSET 0
+    ) r, jsonb_to_recordset(r.lines) l (variant_id uuid, quantity int, restocked int)
+"""
+"""The units that arrived in returns of ``o``."""
+
+OFF_BILLS: Final = f"""
     SELECT o.id, greatest(o.at, x.at), f.metric, f.key, -o.sign * f.value
-    FROM bills o JOIN exchanges x ON x.id = o.id AND x.at <= coalesce(o.reversed_at, 'infinity'),
-    LATERAL (
+    FROM bills o, LATERAL ({TAKEN}) x, LATERAL (
         SELECT '', 0 WHERE o.included_charges = '[]'
         UNION ALL SELECT 'included ', x.service + x.tax WHERE o.included_charges <> '[]'
     ) included (prefix, amount), LATERAL (
         VALUES ('order_totals', o.currency, x.net + x.service + x.tax),
-               ('charges', 'subtotal', x.net + x.discount + included.amount),
-               ('charges', 'discount', -x.discount),
+               ('charges', CASE x.item WHEN 'shipping' THEN 'shipping'
+                                       WHEN 'fees' THEN 'payment_fee' ELSE 'subtotal' END,
+                x.net + x.discount + included.amount),
+               ('charges', CASE x.item WHEN 'shipping' THEN 'shipping_discount' ELSE 'discount' END,
+                -x.discount),
                ('charges', included.prefix || 'service', x.service),
                ('charges', included.prefix || 'tax', x.tax)
-    ) f (metric, key, value)
+    ) f (metric, key, value) WHERE x.kind IN ('exchange', 'credit')
     UNION ALL
-    SELECT o.id, greatest(o.at, x.at), f.metric, f.key::text, -o.sign * f.value
-    FROM goods o JOIN exchanges x ON x.id = o.id AND x.at <= coalesce(o.ended_at, 'infinity'),
-    LATERAL (
-        SELECT product_id, variant_id, unit_price FROM order_lines
-        WHERE tenant_id = :tenant AND order_id = o.id AND (position + 1)::text = x.item OFFSET 0
-    ) l, LATERAL (
-        VALUES ('product_units', l.product_id, x.quantity),
-               ('product_sales', l.product_id, x.quantity * l.unit_price),
-               ('variant_units', l.variant_id, x.quantity),
-               ('variant_sales', l.variant_id, x.quantity * l.unit_price)
-    ) f (metric, key, value)
-    UNION ALL
-    SELECT o.id, greatest(o.at, r.received_at), 'profit', 'cost', -o.sign * back.restocked * l.cost
-    FROM bills o, LATERAL (
-        SELECT received_at, lines FROM returns WHERE tenant_id = :tenant AND order_id = o.id
-          AND received_at <= coalesce(o.reversed_at, 'infinity') OFFSET 0
-    ) r, jsonb_to_recordset(r.lines) back (variant_id uuid, restocked int), LATERAL (
-        SELECT cost FROM order_lines WHERE tenant_id = :tenant AND order_id = o.id
-          AND variant_id = back.variant_id AND cost IS NOT NULL LIMIT 1
-    ) l
-"""
-"""The exchanged parts of bills and goods, and the cost of the units that a return restocked."""
+    SELECT o.id, greatest(o.at, x.at), 'refunded_tax', '', o.sign * x.tax
+    FROM bills o, LATERAL ({TAKEN}) x WHERE x.kind = 'refund'
+"""  # noqa: S608 - constants
+"""The exchanged and credited parts of bills, and the tax in refunds. A refund returns tax only
+while the bill counts, so that of a deposit returns none."""
+
+GOODS_BACK: Final = f"""
+    SELECT b.at, v.variant_id::text, f.* FROM (
+        SELECT product_id, variant_id, sum(quantity) AS units, sum(quantity * unit_price) AS sales,
+               min(unit_price) AS unit_price
+        FROM ({LINES}) lines WHERE variant_id IS NOT NULL GROUP BY 1, 2
+    ) v, LATERAL (
+        SELECT at, least(sum(units) OVER w, v.units) AS units,
+               least(sum(sales) OVER w, v.sales) AS sales, sum(arrived) OVER w AS arrived,
+               sum(CASE WHEN kind = 'exchange' THEN units ELSE 0 END) OVER w AS exchanged
+        FROM (
+            SELECT t.at, t.kind, t.quantity, t.quantity * l.unit_price, 0
+            FROM ({TAKEN}) t JOIN ({LINES}) l ON t.item = (l.position + 1)::text
+            WHERE l.variant_id = v.variant_id AND (t.at >= o.books_since OR t.kind = 'exchange')
+            UNION ALL
+            SELECT o.refunded_at, 'rest', v.units, v.sales, 0 WHERE o.refunded_at IS NOT NULL
+            UNION ALL
+            SELECT greatest(at, o.paid_at), 'return', 0, 0, quantity FROM ({ARRIVED}) arrived
+            WHERE variant_id = v.variant_id AND greatest(at, o.paid_at) >= o.books_since
+              AND at <= coalesce(o.reversed_at, 'infinity')
+        ) steps (at, kind, units, sales, arrived) WINDOW w AS (ORDER BY at)
+    ) b, LATERAL (
+        SELECT greatest(b.units, b.arrived),
+               b.sales + greatest(b.arrived - b.units, 0) * v.unit_price
+    ) back (units, sales), LATERAL (
+        VALUES ('product_units', v.product_id::text, -back.units),
+               ('product_sales', v.product_id::text, -back.sales),
+               ('variant_units', v.variant_id::text, -back.units),
+               ('variant_sales', v.variant_id::text, -back.sales),
+               ('units_back', v.product_id::text,
+                CASE WHEN o.refunded_at < o.books_since THEN 0
+                     WHEN b.at >= o.books_since THEN back.units - b.exchanged END)
+    ) f (metric, key, total)
+"""  # noqa: S608 - constants
+"""Running totals of the units of ``o`` that are no longer sold: those in entries or those that
+arrived, whichever are more, so that a return and its refund count once."""
 
 RETURN_FIGURES: Final = """
-    return_figures AS (
-        SELECT changed.id, r.received_at AS at, f.metric, f.key, l.quantity AS value
-        FROM changed, LATERAL (
-            SELECT received_at, lines FROM returns
-            WHERE tenant_id = :tenant AND order_id = changed.id AND received_at IS NOT NULL
-              AND NOT (SELECT is_test FROM orders WHERE tenant_id = :tenant AND id = changed.id)
-            OFFSET 0
+    returned AS (
+        SELECT o.id, o.books_since, r.received_at, r.replacement_id, l.* FROM sold o, LATERAL (
+            SELECT received_at, replacement_id, lines FROM returns
+            WHERE tenant_id = :tenant AND order_id = o.id AND received_at IS NOT NULL OFFSET 0
         ) r, jsonb_to_recordset(r.lines)
-            l (product_id text, variant_id text, reason text, quantity int8),
-        LATERAL (VALUES ('returned_products', l.product_id),
-                        ('returned_variants', concat_ws(' ', l.product_id, l.variant_id, l.reason)),
-                        ('return_reasons', l.reason)) f (metric, key)
+            l (product_id text, variant_id text, reason text, quantity int8, wanted jsonb)
+    ), return_figures AS (
+        SELECT id, received_at AS at, f.metric, f.key, quantity AS value FROM returned, LATERAL (
+            VALUES ('returned_products', product_id),
+                   ('returned_variants', concat_ws(' ', product_id, variant_id, reason)),
+                   ('return_reasons', reason)) f (metric, key)
+        UNION ALL
+        SELECT r.id, new.confirmed_at, 'units_back', product_id, quantity FROM returned r, LATERAL (
+            SELECT confirmed_at FROM orders
+            WHERE tenant_id = :tenant AND id = r.replacement_id OFFSET 0) new
+        WHERE wanted ->> 'product_id' IS DISTINCT FROM product_id
+          AND new.confirmed_at >= books_since
     )
 """
-"""The report figures of the ``changed`` orders' returns, on the day of each parcel's arrival."""
+"""The figures of the ``sold`` orders' returns, on the day of each parcel's arrival. A swap within a
+product is not in ``units_back``, because its replacement already stands for the unit."""

@@ -2,6 +2,7 @@
 
 from sqlalchemy import (
     BigInteger,
+    Boolean,
     CheckConstraint,
     Column,
     Date,
@@ -83,9 +84,14 @@ report_facts = Table(
     Column("subject_id", UUID, nullable=False),
     Column("day", Date, nullable=False),
     Column("figures", JSONB, nullable=False),
+    Column("is_outdated", Boolean, nullable=False, server_default=text("true")),
     PrimaryKeyConstraint("tenant_id", "subject_id", "day"),
+    Index("ix_report_facts_outdated", "tenant_id", postgresql_where=text("is_outdated")),
 )
-"""What one order or conversation adds to a day's totals, as ``[metric, key, value]`` triples."""
+"""What one order or conversation adds to a day's totals, as ``[metric, key, value]`` triples.
+
+A row ``is_outdated`` if a service of release 0.3 wrote it during an upgrade, by its own rules.
+"""
 
 report_totals = Table(
     "report_totals",

@@ -14,6 +14,7 @@ from commerce_agent.application.ports.reports import AxisTotal, DayTotal, Metric
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.reports.period import Period, next_month
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.expenses.queries import expenses_by_day
 from commerce_agent.infrastructure.persistence.reports.facts import CHANGED, FACTS
 from commerce_agent.infrastructure.persistence.reports.order_facts import (
     ORDER_FIGURES,
@@ -28,7 +29,21 @@ CHANGES_PER_BATCH: Final = 250
 """Small, because a batch is slow after a bulk load, until PostgreSQL has analysed the tables."""
 _LOCK_RETRY_SECONDS: Final = 0.05
 
-_HAS_CHANGES = text("SELECT EXISTS (SELECT FROM report_changes WHERE tenant_id = :tenant)")
+_HAS_CHANGES = text(
+    "SELECT EXISTS (SELECT FROM report_changes WHERE tenant_id = :tenant)"
+    " OR EXISTS (SELECT FROM report_facts WHERE tenant_id = :tenant AND is_outdated)"
+)
+_QUEUE_OUTDATED = text(
+    """
+    WITH outdated AS (
+        UPDATE report_facts SET is_outdated = false WHERE tenant_id = :tenant AND is_outdated
+        RETURNING subject_id
+    )
+    INSERT INTO report_changes (tenant_id, subject_id, since)
+    SELECT DISTINCT o.tenant_id, o.id, timestamptz 'epoch' FROM outdated, LATERAL (
+        SELECT tenant_id, id FROM orders WHERE tenant_id = :tenant AND id = subject_id OFFSET 0) o
+    """
+)
 # The lock lets one refresh run per shop. Plans are made for each batch, because a plan that was
 # cached while the shop was empty would scan all of it.
 _LOCK: Final = "hashtextextended('reports ' || CAST(:tenant AS uuid), 0)"
@@ -77,8 +92,8 @@ _SUBTRACT_OLD_FACTS = text(
 _ADD_NEW_FACTS = text(
     f"""
     WITH {CHANGED}, {FACTS}, new AS (
-        INSERT INTO report_facts (tenant_id, subject_id, day, figures)
-        SELECT :tenant, id, day, figures FROM facts RETURNING day, figures
+        INSERT INTO report_facts (tenant_id, subject_id, day, figures, is_outdated)
+        SELECT :tenant, id, day, figures, false FROM facts RETURNING day, figures
     ) {_ADD_TO_TOTALS.format(facts="new", sign="")}
     """  # noqa: S608 - constants
 )
@@ -186,6 +201,14 @@ class SqlReportTotals(SqlQueries):
             await tx.connection.execute(FORCE_REPLAN)
             return [DayTotal(*row) for row in await tx.connection.execute(MESSAGES_BY_DAY, values)]
 
+    async def expenses_by_day(
+        self, tenant_id: TenantId, period: Period, zone: str
+    ) -> Sequence[DayTotal]:
+        query = expenses_by_day(tenant_id, *bounds(period, zone), zone)
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = await tx.connection.execute(query)
+        return [DayTotal(day, Metric.EXPENSES, currency, amount) for day, currency, amount in rows]
+
     async def by_key(
         self,
         tenant_id: TenantId,
@@ -249,6 +272,7 @@ async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> in
         return 0
     if not await connection.scalar(_BEGIN, tenant):
         return None
+    await connection.execute(_QUEUE_OUTDATED, tenant)
     batch = (await connection.execute(_TAKE_CHANGES, tenant | {"limit": CHANGES_PER_BATCH})).one()
     if batch.ids:
         values = tenant | batch._asdict()

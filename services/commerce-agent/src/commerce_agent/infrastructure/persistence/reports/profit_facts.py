@@ -1,0 +1,103 @@
+"""The parts of gross and net profit, as SQL over the sales of `order_facts`."""
+
+from typing import Final
+
+from commerce_agent.infrastructure.persistence.reports.return_facts import (
+    ARRIVED,
+    LINES,
+    SHARES,
+    TAKEN,
+)
+
+_NET_LINES: Final = f"""
+    SELECT (position + 1)::text AS item, quantity, cost,
+           CASE WHEN cost IS NULL THEN 'uncosted' ELSE 'sales' END AS key,
+           coalesce(net, round(items.amount * quantity * unit_price
+                               / greatest(o.subtotal, 1))::int8) AS net
+    FROM ({LINES}) lines, (
+        SELECT o.subtotal + coalesce(sum(amount), 0) AS amount FROM (
+            SELECT amount FROM jsonb_to_recordset(o.charges) c (kind text, amount int8)
+            WHERE kind = 'discount'
+            UNION ALL
+            SELECT -amount FROM jsonb_to_recordset(o.included_charges) c (amount int8)) parts
+    ) items
+"""  # noqa: S608 - constants
+"""The lines of the sale ``o``. Releases 0.1 and 0.2 did not store their ``net``."""
+
+_HAS_NO_SHARES: Final = "o.refunds -> 'done' IS NULL"
+"""Release 0.1 did not record the parts of a refund."""
+
+_COST_OF_VARIANT: Final = """
+    SELECT cost FROM order_lines WHERE tenant_id = :tenant AND order_id = o.id
+      AND variant_id = back.variant_id AND cost IS NOT NULL LIMIT 1
+"""
+
+PROFIT: Final = f"""
+    SELECT o.id, o.at, 'profit', f.key, o.sign * f.value FROM bills o, LATERAL ({_NET_LINES}) l,
+        LATERAL (VALUES (l.key, l.net), ('cost', l.cost * l.quantity)) f (key, value)
+    UNION ALL
+    SELECT o.id, greatest(o.at, t.at), 'profit', 'cost',
+           -o.sign * l.cost * CASE t.kind WHEN 'rest' THEN l.quantity ELSE t.restocked END
+    FROM bills o, LATERAL ({TAKEN}) t, LATERAL ({LINES}) l
+    WHERE t.item = (l.position + 1)::text OR (t.kind = 'rest' AND {_HAS_NO_SHARES})
+    UNION ALL
+    SELECT o.id, greatest(o.at, back.at), 'profit', 'cost', -o.sign * back.restocked * l.cost
+    FROM bills o, LATERAL ({ARRIVED}) back, LATERAL ({_COST_OF_VARIANT}) l
+    WHERE back.at <= coalesce(o.reversed_at, 'infinity')
+"""  # noqa: S608 - constants
+"""The items of each sale and their cost, less the cost of the units that went back into stock."""
+
+SALES_BACK: Final = f"""
+    SELECT b.at, l.item, 'profit', l.key, -round(b.net) FROM ({_NET_LINES}) l, LATERAL (
+        SELECT at, least(CASE WHEN at >= o.books_since THEN l.net END, sum(
+            CASE WHEN kind = 'rest' THEN l.net
+                 -- a waiver lowered the refund, but it never lowered the gross profit
+                 WHEN kind = 'refund' AND o.waived > 0 AND quantity <> 0 AND at >= o.books_since
+                 THEN l.net::numeric * quantity / l.quantity
+                 ELSE net END) OVER (ORDER BY at)) AS net
+        FROM ({TAKEN}) t
+        WHERE item = l.item OR (kind = 'rest' AND (at >= o.books_since OR {_HAS_NO_SHARES}))
+    ) b
+    UNION ALL
+    SELECT b.at, '', 'profit', 'refunds', b.amount FROM (
+        SELECT o.total - o.waived - coalesce(sum(amount), 0) AS amount FROM (
+            SELECT amount FROM jsonb_to_recordset(o.charges || o.included_charges)
+                c (kind text, amount int8) WHERE kind = 'tax'
+            UNION ALL
+            -- release 0.3 refunded only what came, so the customer bore the fee
+            SELECT amount FROM jsonb_to_recordset(o.write_offs) w (kind text, amount int8)
+            WHERE kind = 'collection_fee' AND o.refunded_at < o.books_since) parts
+    ) earned, LATERAL (
+        SELECT at, CASE WHEN bool_or(kind = 'rest') OVER w
+            THEN earned.amount - sum(CASE kind WHEN 'refund' THEN 0 ELSE amount END) OVER w
+            ELSE sum(amount) FILTER (WHERE kind = 'refund') OVER w END AS amount
+        FROM (SELECT at, kind, net + service AS amount FROM ({TAKEN}) t
+              UNION ALL
+              SELECT at, 'refund', -amount FROM moves
+              WHERE {_HAS_NO_SHARES} AND id = o.id AND metric = 'refunds' AND at > o.paid_at
+                AND at <= coalesce(o.reversed_at, 'infinity')) steps
+        WINDOW w AS (ORDER BY at)
+    ) b
+"""  # noqa: S608 - constants
+"""Running totals of what each line of ``o`` has lost of its sales, and of its refunds without tax.
+A full refund takes all that the sale earned, also shipping that is still to be paid back."""
+
+LOST_GOODS: Final = f"""
+    SELECT o.id, greatest(ended.at, lost.at), 'profit', 'lost', lost.cost FROM sold o, LATERAL (
+        SELECT max(at) AS at FROM sale_entries WHERE tenant_id = :tenant AND order_id = o.id
+          AND kind = CASE WHEN o.is_reversed THEN 'reversed' ELSE 'cancelled' END
+        HAVING count(*) > 0
+    ) ended, LATERAL (
+        SELECT step.at, l.cost * step.units FROM order_lines l, LATERAL (
+            SELECT ended.at, l.quantity WHERE o.has_left
+            UNION ALL
+            SELECT at, CASE WHEN o.has_left THEN 0 ELSE quantity END - coalesce(restocked, 0)
+            FROM ({SHARES}) shares WHERE item = (l.position + 1)::text) step (at, units)
+        WHERE l.tenant_id = :tenant AND l.order_id = o.id
+        UNION ALL
+        SELECT back.at, -back.restocked * l.cost
+        FROM ({ARRIVED}) back, LATERAL ({_COST_OF_VARIANT}) l
+    ) lost (at, cost)
+"""  # noqa: S608 - constants
+"""The cost of the goods that did not go back into stock when an order ended without a sale: it was
+cancelled, or its provider reversed it. Both are final, and so is where its goods are."""

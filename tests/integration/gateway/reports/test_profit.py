@@ -1,0 +1,252 @@
+"""Profit, tax, best sellers and spending, when sales are lowered, undone and made again."""
+
+from datetime import timedelta
+
+import pytest_asyncio
+
+from ai_platform.audit import books
+from ai_platform.audit.audit import audit_database
+from shared.kernel.clock import utc_now
+from shared.kernel.ids import new_id
+from tests.support.gateway.app import a_customer, a_key
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.console import text_of
+from tests.support.gateway.orders import SELLING
+from tests.support.gateway.returns import ReturnsApi, idr
+
+
+class Shop(ReturnsApi):
+    """A shirt in two sizes that sells for Rp100.000 and costs Rp60.000."""
+
+    async def ships_for(self, fee):
+        shipping = SELLING["shipping"] | {"flat_fee": fee, "service_fee": 0}
+        await self.must("PUT", "/selling", SELLING | {"shipping": shipping, "most_holds": 9})
+
+    async def do(self, order, action, **body):
+        return await self.must("POST", f"/orders/{order['id']}/{action}", body)
+
+    async def pay(self, order, amount, method="cash", **more):
+        return await self.do(order, "record-payment", method=method, amount=idr(amount), **more)
+
+    async def refund(self, order, units=0, **body):
+        if units:
+            body["items"] = [{"line_id": self.variant("M"), "quantity": units}]
+        path = f"/v1/crm/orders/{order['id']}/refund"
+        response = await self.http.post(path, json=body, headers=self.key)
+        assert response.is_success, response.text
+
+    async def sent_cod(self, **units):
+        await self.must("PUT", "/payment-methods", {"methods": ["cod", "cash"]})
+        return await self.do(await self.placed("cod", **units), "ship")
+
+    async def total(self, report, *names):
+        total = (await self.must("GET", f"/reports/{report}"))["total"]
+        return tuple(total[name]["amount"] for name in names)
+
+    async def profits(self):
+        return await self.total("gross-profit", "gross_profit", "net_profit")
+
+    async def ranking(self, report, *names):
+        rows = (await self.must("GET", f"/reports/{report}"))["data"]
+        return [tuple(row[name] for name in names) for row in rows]
+
+    async def spent(self):
+        return (await self.must("GET", f"/customers/{self.customer}"))["total_spent"]["amount"]
+
+    async def receive_goods(self, quantity, cost):
+        item = {"sku": "M", "quantity": quantity, "cost": cost and idr(cost)}
+        await self.must("POST", "/stock/receipts", {"id": str(new_id()), "items": [item]})
+
+    async def cost(self):
+        levels = (await self.must("GET", "/stock"))["data"]
+        return next(each["cost"]["amount"] for each in levels if each["sku"] == "M")
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def shirts(http, shop, gateway_db):
+    api = Shop(http, shop, await a_key(gateway_db, shop))
+    await api.ships_for(0)
+    size = {"price": idr(100_000), "cost": idr(60_000), "stock": 20}
+    variants = [size | {"sku": n, "name": n, "attributes": {"Ukuran": n}} for n in "ML"]
+    api.product = await api.must("POST", "/products", {"name": "Kemeja", "variants": variants})
+    api.customer = await a_customer(gateway_db, shop, "Sari", "+6281234567890")
+    yield api
+    await api.profits()
+    async with gateway_db.admin() as connection:
+        assert await audit_database(connection, tenants=[shop.id], rules=books.RULES) == []
+
+
+async def test_a_cod_sale_earns_its_shipping_less_the_couriers_fee(shirts, owner):
+    await shirts.ships_for(12_000)
+    order = await shirts.sent_cod(M=1)
+    assert await shirts.profits() == (0, 0)
+
+    await shirts.pay(order, 96_640, "bank_transfer", fee=idr(15_360))
+
+    parts = await shirts.total("gross-profit", "income", "cost", "expenses", "net_profit")
+    assert parts == (112_000, 60_000, 15_360, 36_640)
+    assert await shirts.spent() == 112_000
+    assert await shirts.ranking("payment-methods", "method", "sales") == [("cod", idr(96_640))]
+    assert ("bank_transfer",) in await shirts.ranking("cash-book", "method")
+    page = await text_of(shirts.http, "/console/reports", owner)
+    for label, amount in (("Money received", "96.640"), ("Net profit", "36.640")):
+        assert f"<span>{label}</span><strong>Rp{amount}</strong>" in page
+    assert "Paid orders: 1, on average Rp112.000" in page
+
+
+async def test_a_waiver_lowers_only_the_net_profit_and_a_refund_undoes_both(shirts):
+    order = await shirts.placed(M=2)
+    await shirts.pay(order, 170_000, allow_partial=True)
+    await shirts.do(order, "waive", reason="Langganan")
+    assert await shirts.profits() == (80_000, 50_000)
+
+    await shirts.refund(order, units=1)
+    assert await shirts.profits() == (40_000, 25_000)
+
+    await shirts.refund(order)
+    assert await shirts.profits() == (0, 0)
+    assert await shirts.ranking("top-products", "units") == []
+
+
+async def test_shipping_that_is_still_to_be_paid_back_is_not_earned(shirts):
+    await shirts.ships_for(12_000)
+    await shirts.refund(await shirts.paid(M=1), units=1)
+
+    assert await shirts.profits() == (0, 0)
+
+
+async def test_paying_again_after_a_reversal_remembers_earlier_refunds(shirts):
+    await shirts.must("PUT", "/tax", {"name": "PPN", "percent": 11})
+    order = await shirts.placed(M=2)
+    await shirts.pay(order, 150_000, allow_partial=True)
+    second = await shirts.pay(order, 72_000)
+    await shirts.refund(order, units=1)
+    await shirts.do(order, "reverse-payment", reason="Salah", payment_id=second["id"])
+    assert await shirts.profits() == (0, 0)
+
+    await shirts.pay(order, 72_000)
+
+    assert await shirts.total("charges", "net_tax") == (11_000,)
+    assert await shirts.profits() == (40_000, 40_000)
+    assert await shirts.ranking("top-products", "units") == [(1,)]
+
+
+async def test_a_return_and_its_refund_leave_the_best_sellers_once(shirts):
+    order = await shirts.shipped(M=10)
+    returned = await shirts.received(order, "M", quantity=3)
+    assert await shirts.ranking("top-products", "units") == [(7,)]
+
+    await shirts.step(returned, "refund")
+    assert await shirts.ranking("top-products", "units", "sales") == [(7, idr(700_000))]
+    assert await shirts.ranking("top-axis-values", "value", "units") == [("M", 7)]
+    assert await shirts.spent() == 700_000
+
+    await shirts.step(await shirts.received(order, "M", quantity=7), "refund")
+    assert await shirts.ranking("top-products", "units") == []
+    assert await shirts.ranking("returned-products", "units", "units_sold") == [(10, 10)]
+    assert await shirts.profits() == (0, 0)
+
+
+async def test_an_even_swap_changes_nothing(shirts):
+    await shirts.must("PUT", "/tax", {"name": "PPN", "percent": 11})
+    order = await shirts.shipped(M=1)
+
+    await shirts.step(await shirts.received(order, "M", "L"), "replace")
+
+    assert await shirts.profits() == (40_000, 40_000)
+    assert await shirts.total("charges", "net_tax") == (11_000,)
+    assert await shirts.ranking("top-axis-values", "value", "units") == [("L", 1)]
+    assert await shirts.ranking("returned-products", "units_sold") == [(1,)]
+    assert await shirts.spent() == 111_000
+
+
+async def test_a_credit_comes_off_the_bill_when_the_order_is_paid(shirts):
+    await shirts.must("PUT", "/tax", {"name": "PPN", "percent": 11})
+    order = await shirts.sent_cod(M=10)
+    await shirts.step(await shirts.received(order, "M", quantity=3), "refund")
+    assert await shirts.profits() == (0, 0)
+
+    await shirts.pay(order, 777_000)
+
+    assert await shirts.total("sales", "order_totals", "part_payments") == (777_000, 0)
+    assert await shirts.total("charges", "net_tax", "refunded_tax") == (77_000, 0)
+    assert await shirts.profits() == (280_000, 280_000)
+    assert await shirts.ranking("top-products", "units") == [(7,)]
+
+
+async def test_a_refused_parcel_leaves_the_goods_that_were_written_off(shirts):
+    order = await shirts.sent_cod(M=2)
+    returned = await shirts.step(await shirts.request(order, "M"), "approve")
+    await shirts.step(returned, "receive", written_off={shirts.variant("M"): 1})
+    await shirts.step(returned, "refund")
+
+    await shirts.do(order, "return")
+
+    assert await shirts.total("gross-profit", "lost_goods", "net_profit") == (60_000, -60_000)
+
+
+async def test_a_kept_deposit_is_earned_until_it_is_refunded(shirts):
+    order = await shirts.placed(M=1)
+    await shirts.pay(order, 48_000, "bank_transfer", fee=idr(2_000), allow_partial=True)
+    await shirts.do(order, "cancel", keep_deposit=True)
+    assert await shirts.profits() == (0, 48_000)
+
+    await shirts.refund(order, amount=idr(10_000))
+    assert await shirts.profits() == (0, 38_000)
+
+
+async def test_money_that_two_orders_share_is_spent_once(shirts):
+    orders = [{"order_id": (await shirts.placed(M=units))["id"]} for units in (1, 2)]
+    transfer = {"method": "bank_transfer", "amount": idr(350_000), "allow_overpayment": True}
+    [paid] = (await shirts.must("POST", "/payments/record", transfer | {"orders": orders}))["data"]
+    assert await shirts.spent() == 300_000
+
+    third = await shirts.placed(M=1)
+    await shirts.must("POST", f"/payments/{paid['id']}/apply", {"order_id": third["id"]})
+    await shirts.pay(third, 50_000)
+    assert await shirts.spent() == 400_000
+
+
+async def test_goods_count_at_their_moving_average_cost(shirts):
+    order = await shirts.shipped(M=20)
+    await shirts.receive_goods(100, 50_000)
+    assert await shirts.cost() == 50_000
+
+    await shirts.receive_goods(1, 80_000)
+    await shirts.receive_goods(9, None)
+    assert await shirts.cost() == 50_297
+
+    await shirts.received(order, "M", quantity=10)
+    assert await shirts.cost() == 51_106  # 110 at Rp50.297 and 10 at Rp60.000
+
+
+async def test_an_upgrade_keeps_earlier_days_and_nets_what_comes_back_later(
+    shirts, gateway_db, shop
+):
+    upgraded_at = utc_now() - timedelta(days=1)
+    await gateway_db.execute(
+        "UPDATE tenants SET books_since = $2 WHERE id = $1", shop.id, upgraded_at
+    )
+    await gateway_db.freeze(upgraded_at - timedelta(days=1))
+    order = await shirts.paid(M=5)
+    await shirts.refund(order, units=1)
+    assert await shirts.ranking("top-products", "units") == [(5,)]
+
+    await gateway_db.freeze(upgraded_at + timedelta(hours=1))
+    await shirts.refund(order, units=2)
+    assert await shirts.ranking("top-products", "units") == [(3,)]
+
+    await shirts.refund(order)
+    assert await shirts.ranking("top-products", "units") == []
+
+
+async def test_facts_that_the_previous_release_wrote_are_computed_again(shirts, gateway_db, shop):
+    await shirts.paid(M=1)
+    await shirts.profits()
+    for change in (
+        "UPDATE report_facts SET figures = '[]', is_outdated = DEFAULT",
+        "DELETE FROM report_totals",
+    ):
+        await gateway_db.execute(f"{change} WHERE tenant_id = $1", shop.id)
+
+    assert await shirts.profits() == (40_000, 40_000)
