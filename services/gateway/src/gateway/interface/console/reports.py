@@ -58,6 +58,7 @@ async def reports_page(view: CurrentView, first: FirstDay = "", last: LastDay = 
             for days, label in _PRESETS.items()
         ],
         before=(await reports.previous.sales()).total,
+        owed=await view.receivables.list(view.tenant_id, limit=1),
         month_costs=(await reports.this_month.costs()).total,
         **values,
     )
