@@ -20,6 +20,7 @@ from commerce_agent.infrastructure.persistence import tables as commerce_tables
 from commerce_agent.infrastructure.persistence import whatsapp_templates as template_tables
 from commerce_agent.infrastructure.persistence.alerts import tables as alert_tables
 from commerce_agent.infrastructure.persistence.broadcasts import tables as broadcast_tables
+from commerce_agent.infrastructure.persistence.expenses import tables as expense_tables
 from commerce_agent.infrastructure.persistence.follow_ups import tables as follow_up_tables
 from commerce_agent.infrastructure.persistence.helpdesk import tables as helpdesk_tables
 from commerce_agent.infrastructure.persistence.knowledge import tables as knowledge_tables
@@ -44,6 +45,7 @@ CONTEXTS = (
     shared_tables,
     commerce_tables,
     helpdesk_tables,
+    expense_tables,
     follow_up_tables,
     knowledge_tables,
     alert_tables,

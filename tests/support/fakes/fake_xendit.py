@@ -48,6 +48,8 @@ class FakeXendit(FakeProvider):
         self.filters_refunds = True
         """Whether the list of refunds still honours its ``invoice_id`` parameter."""
         self.max_refunds_per_page = 50
+        self.invoice_fee: int | None = None
+        """The ``fees_paid_amount`` of a paid invoice, which not every invoice has."""
         self._first_told: dict[str, Json] = {}
 
     # -- what the customer does -----------------------------------------------------------------
@@ -199,6 +201,8 @@ class FakeXendit(FakeProvider):
                 "payment_method": "BANK_TRANSFER",
                 "payment_channel": "BCA",
             }
+            if self.invoice_fee is not None:
+                told["fees_paid_amount"] = self.invoice_fee
         return told
 
 

@@ -88,7 +88,7 @@ _EVERYTHING = (
     "ticket_comments", "ticket_templates", "tickets", "ticket_numbers", "ticket_boards",
     "memberships", "notes", "conversation_labels", "labels", "quick_replies", "conversations",
     "ledger_entries", "payment_events", "payments", "reconciliations", "payment_accounts",
-    "sale_entries", "message_charges",
+    "sale_entries", "expenses", "message_charges",
     "customer_aliases", "stock_movements", "order_lines", "orders", "order_numbers", "customers",
     "variants", "products", "channels", "llm_usage", "llm_configs", "tenants",
 )  # fmt: skip

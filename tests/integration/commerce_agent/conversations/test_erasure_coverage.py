@@ -187,6 +187,8 @@ class Shop:
         parcel = dict.fromkeys(("provider", "courier", "service", "collection", "status"), "x")
         parcel |= dict.fromkeys(("waybill", "routing_code", "detail"), word)
         await self.new("shipments", order_id=order, grams=1, units=1, **parcel)
+        spent = {"source": "manual", "source_id": order, "position": 0, "category": "other"}
+        await self.new("expenses", order_id=order, amount=1, currency="IDR", note=word, **spent)
         return order, payment
 
     async def ticket(self, word, **link):

@@ -18,6 +18,7 @@ NOT_AUDITED = {
     "order_lines", "order_numbers", "stock_movements", "ledger_entries", "payment_events",
     "payment_proofs", "sandbox_payments", "reconciliations", "import_runs", "voucher_misses",
     "sale_entries", "returns", "import_changes", "shipments", "message_charges",
+    "former_member_names",
     # the platform's bookkeeping
     "audit_log", "alert_senders", "dead_letters", "domain_events", "early_events", "embeddings",
     "idempotency_keys", "inbox_events", "llm_usage", "queue_messages", "removed_job_usage",

@@ -38,6 +38,7 @@ from commerce_agent.domain.repositories.conversation_repository import (
     NoteRepository,
 )
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
+from commerce_agent.domain.repositories.expense_repository import ExpenseRepository
 from commerce_agent.domain.repositories.follow_up_repository import FollowUpRepository
 from commerce_agent.domain.repositories.knowledge_repository import KnowledgeRepository
 from commerce_agent.domain.repositories.label_repository import LabelRepository
@@ -84,6 +85,7 @@ class UnitOfWork(Protocol):
     price_lists: PriceListRepository
     vouchers: VoucherRepository
     payments: PaymentRepository
+    expenses: ExpenseRepository
     payment_proofs: PaymentProofStore
     payment_log: PaymentAuditLog
     reconciliations: ReconciliationStore

@@ -7,6 +7,7 @@ from functools import partial
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.delivery import DeliveryService, DeliverySettings
+from commerce_agent.application.services.expenses import ExpenseService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.options import ListKind
@@ -57,6 +58,7 @@ from commerce_agent.infrastructure.persistence.customers.queries import (
     SqlCustomerQueries,
     SqlCustomerTimeline,
 )
+from commerce_agent.infrastructure.persistence.expenses.queries import SqlExpenseQueries
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.knowledge.search import SqlKnowledgeIndex
@@ -159,6 +161,8 @@ def build_commerce(resources: Resources) -> CommerceServices:
         reports=ReportService(
             SqlReportTotals(database), SqlTenantQueries(database), products, files, utc_now
         ),
+        expenses=ExpenseService(uow),
+        expense_queries=SqlExpenseQueries(database),
         cash_book=CashBookService(
             SqlCashBookQueries(database), SqlTenantQueries(database), files, utc_now
         ),

@@ -30,6 +30,7 @@ from commerce_agent.application.services.conversations.inbox_service import Inbo
 from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.delivery import DeliveryService
+from commerce_agent.application.services.expenses import ExpenseService
 from commerce_agent.application.services.follow_ups.follow_up_service import (
     FollowUpService,
     FollowUpSettings,
@@ -89,6 +90,7 @@ from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
 from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerTimeline
+from commerce_agent.infrastructure.persistence.expenses.queries import SqlExpenseQueries
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
@@ -301,6 +303,8 @@ class CommerceServices:
     sandbox_page: SandboxPage
     reports: ReportService
     cash_book: CashBookService
+    expenses: ExpenseService
+    expense_queries: SqlExpenseQueries
     customer_timeline: SqlCustomerTimeline
     import_wizard: ImportWizard
 

@@ -1,4 +1,4 @@
-"""Port for the cash book: the ledger's receipts, refunds and reversals."""
+"""Port for the cash book: the ledger's receipts, refunds and reversals, and the expenses."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -9,6 +9,7 @@ from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.services.reports.figures import Amount
+from commerce_agent.domain.entities.expense import ExpenseCategory, ExpenseSource
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId
 from commerce_agent.domain.value_objects.reports.period import Period
 from shared.kernel.ids import TenantId
@@ -18,6 +19,7 @@ class CashEntryKind(StrEnum):
     RECEIPT = "receipt"
     REFUND = "refund"
     REVERSAL = "reversal"
+    EXPENSE = "expense"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -28,6 +30,7 @@ class CashBookFilter:
     method: str | None = None
     account: str | None = None
     member: str | None = None
+    member_id: UUID | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,8 +40,19 @@ class CashEntryOrder:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class CashEntryExpense:
+    category: ExpenseCategory
+    source: ExpenseSource
+    note: str
+    can_reverse: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class CashEntry:
-    """A receipt, a refund or a reversal. Money that left the shop has a negative amount."""
+    """A receipt, refund, reversal or expense. Money that left the shop has a negative amount.
+
+    Only an expense can lack a payment or a customer.
+    """
 
     id: UUID
     day: date
@@ -50,13 +64,15 @@ class CashEntry:
     method: str
     account: str
     member: str
-    payment_id: PaymentId
+    member_id: UUID | None
+    payment_id: PaymentId | None
     reference: str
     is_correction: bool
     """True for both the reversal of a wrong receipt and the receipt that replaces it."""
     orders: tuple[CashEntryOrder, ...]
-    customer_id: CustomerId
+    customer_id: CustomerId | None
     customer: str | None
+    expense: CashEntryExpense | None
 
 
 class CashSum(NamedTuple):
@@ -67,6 +83,9 @@ class CashSum(NamedTuple):
     kind: str
     currency: str
     amount: int
+    member_id: UUID | None
+    category: str | None
+    source: str | None
 
 
 class CashBookQueries(Protocol):

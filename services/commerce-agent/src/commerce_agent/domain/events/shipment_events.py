@@ -9,7 +9,7 @@ from shared.kernel.events import DomainEvent
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ShipmentChanged(DomainEvent):
-    """A shipment has a new status or a new problem."""
+    """A shipment has a new status, problem or price."""
 
     name: ClassVar[str] = "shipment.changed"
 

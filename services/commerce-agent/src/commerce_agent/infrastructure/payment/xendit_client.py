@@ -163,6 +163,7 @@ class XenditClient:
             reference=reference,
             state=state,
             amount=read_money(paid, unit),
+            provider_fee=read_money(read_text(invoice, "fees_paid_amount"), unit),
             unreadable=unreadable,
             provider_id=read_text(invoice, "id"),
             method=read_text(invoice, "payment_channel") or read_text(invoice, "payment_method"),

@@ -36,6 +36,7 @@ from commerce_agent.domain.repositories.conversation_repository import (
     NoteRepository,
 )
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
+from commerce_agent.domain.repositories.expense_repository import ExpenseRepository
 from commerce_agent.domain.repositories.follow_up_repository import FollowUpRepository
 from commerce_agent.domain.repositories.knowledge_repository import KnowledgeRepository
 from commerce_agent.domain.repositories.label_repository import LabelRepository
@@ -84,6 +85,7 @@ from commerce_agent.infrastructure.persistence.conversations.repository import (
     SqlConversationRepository,
 )
 from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
+from commerce_agent.infrastructure.persistence.expenses.repository import SqlExpenseRepository
 from commerce_agent.infrastructure.persistence.follow_ups.repository import SqlFollowUpRepository
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import SqlLabelRepository
 from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import (
@@ -179,6 +181,7 @@ class SqlUnitOfWork:
     shipments: LazyStore[ShipmentRepository] = tenant_store(SqlShipmentRepository)
     broadcasts: LazyStore[BroadcastRepository] = tenant_store(SqlBroadcastRepository)
     returns: LazyStore[ReturnRepository] = tenant_store(SqlReturnRepository)
+    expenses: LazyStore[ExpenseRepository] = tenant_store(SqlExpenseRepository)
     stock: LazyStore[Stock] = tenant_store(SqlStock)
     import_changes: LazyStore[ImportChanges] = tenant_store(SqlImportChanges)
     payment_proofs: LazyStore[PaymentProofStore] = tenant_store(SqlPaymentProofStore)

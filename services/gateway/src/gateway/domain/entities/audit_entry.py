@@ -39,7 +39,7 @@ CATEGORY_BY_KIND: Final = {
     **dict.fromkeys(("api_key", "signing_secret"), AuditCategory.KEYS),
     **dict.fromkeys(("price", "price_list", "product", "product_options"), AuditCategory.PRICES),
     **dict.fromkeys(("voucher", "order_discount"), AuditCategory.DISCOUNTS),
-    **dict.fromkeys(("payment", "refund"), AuditCategory.PAYMENTS),
+    **dict.fromkeys(("payment", "refund", "expense"), AuditCategory.PAYMENTS),
     **dict.fromkeys(("customer", *ExportKind), AuditCategory.DATA),
 }
 """All other kinds are settings."""

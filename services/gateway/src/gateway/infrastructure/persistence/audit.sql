@@ -149,7 +149,7 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
 CREATE TRIGGER audit_payment_account AFTER INSERT OR DELETE OR UPDATE ON payment_accounts
 FOR EACH ROW EXECUTE FUNCTION audit_row(
     'payment_account', 'name',
-    'name provider is_production active is_default simulated_only uses_invoices',
+    'name provider is_production active is_default simulated_only uses_invoices fee fee_basis_points',
     'tenant_id id version created_at');
 
 CREATE TRIGGER audit_model AFTER INSERT OR DELETE OR UPDATE ON llm_configs
@@ -420,6 +420,21 @@ FOR EACH ROW
 WHEN (NEW.recorded_by <> '' OR NEW.status = 'reversed'
       OR (NEW.refunded + NEW.refund_asked + NEW.refunds_dropped) > 0)
 EXECUTE FUNCTION audit_payment();
+
+-- Record the expenses that staff enter and reverse.
+CREATE FUNCTION audit_expense() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET jit = off AS $$
+BEGIN
+    PERFORM audit_write(
+        NEW.tenant_id, CASE WHEN NEW.amount > 0 THEN 'expense.recorded' ELSE 'expense.reversed' END,
+        NEW.source_id, NEW.category, jsonb_build_object(
+            'amount', abs(NEW.amount), 'currency', NEW.currency, 'method', NEW.method));
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER audit_expense AFTER INSERT ON expenses
+FOR EACH ROW WHEN (NEW.source = 'manual') EXECUTE FUNCTION audit_expense();
 
 -- A custom tool's audited fields. Its schema is one value, so that a change to it is one line.
 CREATE FUNCTION audit_tool_fields(tool jsonb) RETURNS jsonb

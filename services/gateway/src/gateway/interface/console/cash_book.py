@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Final
+from uuid import UUID
 
 from fastapi import Response
 
@@ -47,10 +48,11 @@ async def cash_book_values(view: View, cursor: str | None) -> dict[str, object]:
     return {
         "book": book,
         "is_filtered": is_filtered,
-        "choices": {name: _choices(everything, book.which, name) for name in _FILTERS},
+        "choices": {name: _choices(view, everything, name) for name in _FILTERS},
         "problem": problem,
         "is_own": is_own,
         "may_export": view.caller.has_right(Right.EXPORT),
+        "may_spend": view.caller.may_collect(Right.TAKE_CASH),
         "totals": totals,
         "entries": await book.entries(limit=_PAGE_SIZE, cursor=cursor),
         "presets": [
@@ -81,10 +83,19 @@ async def _for_download(view: View) -> CashBook:
     return replace(book, files=TranslatedFiles())
 
 
-def _choices(totals: CashTotals, which: CashBookFilter, name: str) -> list[str]:
-    """List a filter's values: those that occur in the period, and the chosen one."""
-    keys = {row.key for row in getattr(totals, f"by_{name}")} | {getattr(which, name)}
-    return sorted(filter(None, keys))
+def _choices(view: View, totals: CashTotals, name: str) -> dict[str, str]:
+    """Map a filter's values to their names: the chosen one, and those that occur in the period."""
+    chosen = view.request.query_params.get(name, "")
+    found = {str(row.member_id or row.key): row.key for row in getattr(totals, f"by_{name}")}
+    unused = {chosen: _("No entries in this period") if _as_id(chosen) else chosen}
+    return {value: key for value, key in (unused | found).items() if value}
+
+
+def _as_id(text: str | None) -> UUID | None:
+    try:
+        return UUID(text or "")
+    except ValueError:
+        return None
 
 
 def _today(view: View) -> date:
@@ -104,5 +115,6 @@ async def _open(view: View, first: date, last: date) -> CashBook:
     query = view.request.query_params
     method, account, member = (query.get(name, "").replace("\0", "") or None for name in _FILTERS)
     kind = next((each for each in CashEntryKind if each == query.get("kind")), None)
-    which = CashBookFilter(kind=kind, method=method, account=account, member=member)
+    which = CashBookFilter(kind=kind, method=method, account=account, member_id=_as_id(member))
+    which = which if which.member_id else replace(which, member=member)
     return await view.cash_book.open(view.tenant_id, first, last, visible_to(view.caller, which))

@@ -49,6 +49,8 @@ class TranslatedFiles(SpreadsheetFiles):
                 return macro_text("orders/_status.html", "status_name", status, is_pick_up)
             case "method" | "payment_method", str(method):
                 return macro_text("reports/parts.html", "method_label", method)
+            case "expense_category" | "expense_source", str(code):
+                return macro_text("payments/_expenses.html", "expense_label", code)
             case "reason", str(reason) if self.sheet == "hand-overs":
                 return hand_over_reason(reason)
             case "reason", str(reason):

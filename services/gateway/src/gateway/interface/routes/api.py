@@ -5,6 +5,7 @@ from fastapi import FastAPI
 from gateway.interface.console import (
     cash_book,
     customers,
+    expenses,
     guide,
     home,
     imports,
@@ -129,6 +130,7 @@ def include_routes(app: FastAPI) -> None:
         home.router,
         reports.router,
         cash_book.router,
+        expenses.router,
         stock.router,
         imports.products_router,  # before the routes that would match "import" as an id
         imports.customers_router,

@@ -44,7 +44,11 @@ from gateway.interface.controllers.crm.pricing import (
     cost_rates_controller,
     tax_controller,
 )
-from gateway.interface.controllers.crm.reports import cash_book_controller, report_controller
+from gateway.interface.controllers.crm.reports import (
+    cash_book_controller,
+    expense_controller,
+    report_controller,
+)
 from gateway.interface.controllers.crm.setup import reply_check_controller, setup_controller
 from gateway.interface.controllers.crm.shipments import (
     booking_controller,
@@ -91,6 +95,7 @@ CRM_ROUTERS = tuple(
         whatsapp_template_controller,
         report_controller,
         cash_book_controller,
+        expense_controller,
         customer_controller,
         conversation_controller,
         inbox_controller,

@@ -155,6 +155,8 @@ class TransactionStatus:
     """The amount paid or due, less ``customer_fee``. ``None`` if the payment is unknown."""
     customer_fee: Money | None = None
     """The provider's fee, if the customer paid it on top of ``amount``. The provider keeps it."""
+    provider_fee: Money | None = None
+    """The part of ``amount`` that the provider keeps, if it says."""
     refunded: Money | None = None
     """The total refunded so far."""
     refunds_unavailable: bool = False

@@ -1,10 +1,11 @@
-"""The cash book: every receipt, refund and reversal of a period, with totals."""
+"""The cash book: every receipt, refund, reversal and expense of a period, with totals."""
 
 from collections import Counter, defaultdict
 from collections.abc import AsyncIterator, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Final, Self
+from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.cash_book import (
@@ -23,38 +24,55 @@ from commerce_agent.application.ports.imports.sheets import (
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
 from commerce_agent.application.services.reports.figures import Amount
+from commerce_agent.domain.entities.expense import ExpenseSource
 from commerce_agent.domain.value_objects.reports.period import Period
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 
 COLUMNS: Final = (
     "day", "recorded_at", "paid_at", "kind", "amount", "currency", "method", "account", "orders",
-    "customer", "member", "reference", "correction",
+    "customer", "member", "reference", "correction", "expense_category", "expense_source", "note",
 )  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CashTotal:
-    """`net` = `receipts` - `refunds` - `reversals`, for one day, method, account or member."""
+    """The totals of one day, method, account, member or category of expenses.
+
+    `net` = `receipts` - `refunds` - `reversals`. `balance` is what the drawer or account gained:
+    `net` less the `expenses` but collection fees, which were withheld from the receipts.
+    """
 
     key: str
     receipts: Amount
     refunds: Amount
     reversals: Amount
     net: Amount
+    expenses: Amount
+    balance: Amount
+    member_id: UUID | None = None
 
     @classmethod
     def of(cls, key: str, currency: str, sums: Iterable[CashSum]) -> Self:
         by_kind: Counter[str] = Counter()
-        for each in sums:
-            by_kind[each.kind] += each.amount if each.currency == currency else 0
+        balance = 0
+        for each in (each for each in sums if each.currency == currency):
+            by_kind[each.kind] += each.amount
+            balance += 0 if each.source == ExpenseSource.COLLECTION_FEE else each.amount
+        expenses = -by_kind.pop(CashEntryKind.EXPENSE, 0)
         return cls(
             key=key,
             receipts=Amount(by_kind[CashEntryKind.RECEIPT], currency),
             refunds=Amount(-by_kind[CashEntryKind.REFUND], currency),
             reversals=Amount(-by_kind[CashEntryKind.REVERSAL], currency),
             net=Amount(by_kind.total(), currency),
+            expenses=Amount(expenses, currency),
+            balance=Amount(balance, currency),
         )
+
+    @property
+    def expenses_paid(self) -> Amount:
+        return Amount(self.net.amount - self.balance.amount, self.net.currency)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,6 +84,7 @@ class CashTotals:
     by_method: tuple[CashTotal, ...]
     by_account: tuple[CashTotal, ...]
     by_member: tuple[CashTotal, ...]
+    by_category: tuple[CashTotal, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,7 +110,8 @@ class CashBook:
             by_day=_grouped(sums, "day"),
             by_method=_grouped(sums, "method"),
             by_account=_grouped(sums, "account"),
-            by_member=_grouped(sums, "member"),
+            by_member=_by_member(sums),
+            by_category=_grouped([each for each in sums if each.category], "category"),
         )
 
     def export(self, form: SheetFormat) -> AsyncIterator[bytes]:
@@ -134,7 +154,18 @@ def _grouped(sums: Sequence[CashSum], field: str) -> tuple[CashTotal, ...]:
     return tuple(CashTotal.of(*key, groups[key]) for key in sorted(groups))
 
 
+def _by_member(sums: Sequence[CashSum]) -> tuple[CashTotal, ...]:
+    """Give each member a row under their latest name. Other entries are grouped by name."""
+    rows = [*_grouped([each for each in sums if each.member_id is None], "member")]
+    members = sorted((each for each in sums if each.member_id), key=lambda each: each.day)
+    names = {str(each.member_id): each.member for each in members}
+    by_id = _grouped(members, "member_id")
+    rows += [replace(row, key=names[row.key], member_id=UUID(row.key)) for row in by_id]
+    return tuple(sorted(rows, key=lambda row: row.key))
+
+
 def _cells(entry: CashEntry, zone: ZoneInfo) -> list[Value]:
+    expense = entry.expense
     return [
         entry.day.isoformat(),
         *(f"{at.astimezone(zone):%Y-%m-%d %H:%M}" for at in (entry.recorded_at, entry.paid_at)),
@@ -148,4 +179,5 @@ def _cells(entry: CashEntry, zone: ZoneInfo) -> list[Value]:
         entry.member,
         entry.reference,
         "yes" if entry.is_correction else None,
+        *((expense.category.value, expense.source.value, expense.note) if expense else [None] * 3),
     ]

@@ -99,6 +99,9 @@ _CLEAR_FREE_TEXT: Final = """
         UPDATE returns SET answer = '', close_reason = '', photo_ids = '{}', version = version + 1,
             lines = (SELECT jsonb_agg(each || '{"note": ""}') FROM jsonb_array_elements(lines) each)
         WHERE tenant_id = :tenant AND order_id IN (TABLE bought)
+    ), spent AS (
+        UPDATE expenses SET note = ''
+        WHERE tenant_id = :tenant AND order_id IN (TABLE bought) AND note <> ''
     ), sent AS (
         UPDATE shipments SET waybill = '', routing_code = '', detail = '', version = version + 1
         WHERE tenant_id = :tenant AND order_id IN (TABLE bought)

@@ -1,4 +1,4 @@
-"""The table of expenses."""
+"""Tables for expenses, and for the members behind the cash book's earlier entries."""
 
 from sqlalchemy import (
     BigInteger,
@@ -50,7 +50,18 @@ expenses = Table(
 )
 """The append-only record of expenses. A negative amount takes an earlier one back.
 
-``position`` counts the entries of one shipment, payment, order or manual expense, which is
-``source_id``, so that each is written once. An entry with ``payment_id`` has that payment's method
-and account.
+An entry with ``payment_id`` belongs to that payment's account. The trigger ``record_member`` sets
+``member_id``.
 """
+
+former_member_names = Table(
+    "former_member_names",
+    metadata,
+    tenant_id(),
+    Column("name", Text, nullable=False),
+    Column("member_id", Uuid, nullable=False),
+    timestamp_column("valid_until", now=True),
+    PrimaryKeyConstraint("tenant_id", "name"),
+    belongs_to("tenants"),
+)
+"""The only member with each name when the ledger began to record members' ids."""

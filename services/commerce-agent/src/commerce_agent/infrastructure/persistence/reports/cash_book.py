@@ -1,4 +1,4 @@
-"""SQL queries for the cash book, over the ledger's ``captured`` and ``refunded`` accounts."""
+"""SQL queries for the cash book, over the ledger's ``captured`` and ``refunded``, and expenses."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
@@ -10,12 +10,14 @@ from sqlalchemy import text
 from commerce_agent.application.ports.cash_book import (
     CashBookFilter,
     CashEntry,
+    CashEntryExpense,
     CashEntryKind,
     CashEntryOrder,
     CashSum,
 )
 from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.application.services.reports.figures import Amount
+from commerce_agent.domain.entities.expense import ExpenseCategory, ExpenseSource
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
@@ -29,6 +31,12 @@ from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
+_MATCHES: Final = """
+    kind = coalesce(:kind, kind) AND method = coalesce(:method, method)
+    AND account = coalesce(:account, account) AND member = coalesce(:member, member)
+    AND member_id IS NOT DISTINCT FROM coalesce(:member_id, member_id)
+"""
+
 _POSTINGS: Final = f"""
     SELECT * FROM (
         SELECT e.id, e.payment_id, e.amount, e.currency, e.transaction_at, e.account AS side,
@@ -37,8 +45,9 @@ _POSTINGS: Final = f"""
                {METHOD} AS method, coalesce(
                    (SELECT name FROM payment_accounts WHERE tenant_id = :tenant
                     AND id = p.account_id), p.paid_into) AS account,
-               coalesce(nullif(e.actor, ''), CASE k.kind WHEN 'receipt' THEN p.recorded_by
-                        WHEN 'reversal' THEN p.reversed_by END, '') AS member
+               who.member, coalesce(e.member_id, (
+                   SELECT member_id FROM former_member_names WHERE tenant_id = :tenant
+                   AND name = who.member AND valid_until >= e.created_at)) AS member_id
         FROM ledger_entries e, LATERAL (
             SELECT CASE WHEN e.account = 'refunded' THEN 'refund'
                         WHEN e.amount > 0 THEN 'receipt' ELSE 'reversal' END AS kind
@@ -47,18 +56,41 @@ _POSTINGS: Final = f"""
         ) p, LATERAL (
             SELECT customer_id, payment_method FROM orders
             WHERE tenant_id = :tenant AND id = p.order_id AND NOT is_test OFFSET 0
-        ) placed
+        ) placed, LATERAL (
+            SELECT coalesce(nullif(e.actor, ''), CASE k.kind WHEN 'receipt' THEN p.recorded_by
+                            WHEN 'reversal' THEN p.reversed_by END, '') AS member
+        ) who
         WHERE e.tenant_id = :tenant AND e.account IN ('captured', 'refunded')
           AND e.created_at BETWEEN :start AND :end
-    ) postings
-    WHERE kind = coalesce(:kind, kind) AND method = coalesce(:method, method)
-      AND account = coalesce(:account, account) AND member = coalesce(:member, member)
+    ) postings WHERE {_MATCHES}
+"""  # noqa: S608 - constants
+
+_EXPENSES: Final = f"""
+    SELECT * FROM (
+        SELECT e.id, e.payment_id, -e.amount AS amount, e.currency, e.created_at AS recorded_at,
+               CAST(e.created_at AT TIME ZONE :zone AS date) AS day, text 'expense' AS kind,
+               coalesce(p.reference, '') AS reference, e.order_id, {METHOD} AS method, coalesce(
+                   (SELECT name FROM payment_accounts WHERE tenant_id = :tenant
+                    AND id = p.account_id), p.paid_into, e.account) AS account,
+               e.actor AS member, e.member_id, e.category, e.source, e.source_id, e.note
+        FROM expenses e LEFT JOIN LATERAL (
+            SELECT * FROM payments WHERE tenant_id = :tenant AND id = e.payment_id OFFSET 0
+        ) p ON true LEFT JOIN LATERAL (
+            SELECT * FROM orders WHERE tenant_id = :tenant AND id = p.order_id OFFSET 0
+        ) placed ON true
+        WHERE e.tenant_id = :tenant AND e.created_at BETWEEN :start AND :end
+    ) spent WHERE {_MATCHES}
 """  # noqa: S608 - constants
 
 SUMS: Final = text(
     f"""
-    SELECT day, method, account, member, kind, currency, CAST(sum(amount) AS bigint)
-    FROM ({_POSTINGS}) postings GROUP BY 1, 2, 3, 4, 5, 6
+    SELECT day, method, account, member, kind, currency, CAST(sum(amount) AS bigint), member_id,
+           NULL, NULL
+    FROM ({_POSTINGS}) postings GROUP BY 1, 2, 3, 4, 5, 6, 8
+    UNION ALL
+    SELECT day, method, account, member, kind, currency, CAST(sum(amount) AS bigint), member_id,
+           category, source
+    FROM ({_EXPENSES}) spent GROUP BY 1, 2, 3, 4, 5, 6, 8, 9, 10
     """  # noqa: S608 - constants
 )
 
@@ -68,7 +100,7 @@ SUMS: Final = text(
 ENTRIES: Final = text(
     f"""
     SELECT e.id, e.day, e.recorded_at, e.kind, e.total, e.currency, e.method, e.account, e.member,
-           e.payment_id, e.reference, e.customer_id,
+           e.member_id, e.payment_id, e.reference, e.customer_id,
            coalesce(CASE e.kind WHEN 'receipt' THEN e.paid_at END, e.recorded_at) AS paid_at,
            (SELECT CASE e.kind WHEN 'receipt' THEN corrects IS NOT NULL
                                ELSE e.kind = 'reversal' AND {IS_CORRECTED} END
@@ -98,6 +130,25 @@ ENTRIES: Final = text(
     """  # noqa: S608 - constants
 )
 
+_EXPENSE_ENTRIES: Final = text(
+    f"""
+    SELECT e.*, e.amount AS total, e.recorded_at AS paid_at, false AS is_correction, o.customer_id,
+           (SELECT coalesce(name, phone) FROM customers
+            WHERE tenant_id = :tenant AND id = o.customer_id) AS customer,
+           CASE WHEN o.id IS NULL THEN '[]'
+                ELSE jsonb_build_array(jsonb_build_array(o.id, o.number)) END AS orders,
+           e.source = 'manual' AND NOT EXISTS (
+               SELECT FROM expenses
+               WHERE tenant_id = :tenant AND source_id = e.source_id AND amount < 0) AS can_reverse
+    FROM (
+        SELECT * FROM ({_EXPENSES}) spent WHERE (recorded_at, id) < (:end, :before)
+        ORDER BY recorded_at DESC, id DESC LIMIT :limit
+    ) e LEFT JOIN LATERAL (
+        SELECT * FROM orders WHERE tenant_id = :tenant AND id = e.order_id OFFSET 0
+    ) o ON true
+    """  # noqa: S608 - constants
+)
+
 
 class SqlCashBookQueries(SqlQueries):
     """SQL implementation of `CashBookQueries`. Each call is its own transaction."""
@@ -119,8 +170,13 @@ class SqlCashBookQueries(SqlQueries):
             values |= {"end": min(last["recorded_at"], values["end"]), "before": last["id"]}
         async with Transaction(self._database, tenant_id) as tx:
             await tx.connection.execute(FORCE_REPLAN)
-            rows = (await tx.connection.execute(ENTRIES, values)).mappings()
-        return paging.page([*map(_to_entry, rows)], lambda entry: [entry.recorded_at, entry.id])
+            rows = [
+                *(await tx.connection.execute(ENTRIES, values)).mappings(),
+                *(await tx.connection.execute(_EXPENSE_ENTRIES, values)).mappings(),
+            ]
+        rows.sort(key=lambda row: (row["recorded_at"], row["id"]), reverse=True)
+        entries = [*map(_to_entry, rows[: paging.fetch_limit])]
+        return paging.page(entries, lambda entry: [entry.recorded_at, entry.id])
 
     async def sums(
         self, tenant_id: TenantId, period: Period, zone: str, which: CashBookFilter
@@ -134,7 +190,7 @@ class SqlCashBookQueries(SqlQueries):
 def parameters(
     tenant_id: TenantId, period: Period, zone: str, which: CashBookFilter
 ) -> dict[str, Any]:
-    """Return the values that both statements need."""
+    """Return the values that the statements need."""
     start, end = bounds(period, zone)
     return asdict(which) | {"tenant": tenant_id, "zone": zone, "start": start, "end": end}
 
@@ -146,4 +202,10 @@ def _to_entry(row: Mapping[Any, Any]) -> CashEntry:
         kind=CashEntryKind(row["kind"]),
         amount=Amount(row["total"], row["currency"]),
         orders=tuple(CashEntryOrder(id=OrderId(UUID(i)), number=n) for i, n in row["orders"]),
+        expense=_to_expense(row) if row["kind"] == CashEntryKind.EXPENSE else None,
     )
+
+
+def _to_expense(row: Mapping[Any, Any]) -> CashEntryExpense:
+    category, source = ExpenseCategory(row["category"]), ExpenseSource(row["source"])
+    return from_row(CashEntryExpense, row, category=category, source=source)

@@ -75,6 +75,7 @@ FIELDS: Final = {
     "cash_rounding": N_("Rounding"),
     "cod": N_("COD"),
     "fee": N_("Fee"),
+    "fee_basis_points": N_("Percentage"),
     "fee_per_kg": N_("Fee per kg"),
     "included_grams": N_("Included weight (g)"),
     "limit": N_("Limit"),

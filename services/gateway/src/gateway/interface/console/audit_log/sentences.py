@@ -31,6 +31,8 @@ ACTIONS: Final = {
     "refund.recorded": N_("%(actor)s recorded a refund of %(amount)s for order %(name)s."),
     "refund.completed": N_("The provider refunded %(amount)s for order %(name)s."),
     "refund.dropped": N_("The requested refund of %(amount)s for order %(name)s was not made."),
+    "expense.recorded": N_("%(actor)s recorded an expense of %(amount)s."),
+    "expense.reversed": N_("%(actor)s reversed an expense of %(amount)s."),
     "customers.exported": N_("%(actor)s exported the customer list."),
     "orders.exported": N_("%(actor)s exported orders."),
     "products.exported": N_("%(actor)s exported the products."),

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import date
 from typing import Annotated, Any
+from uuid import UUID
 
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import StreamingResponse
@@ -62,7 +63,7 @@ def sees_own_entries_only(caller: Caller) -> bool:
 def visible_to(caller: Caller, which: CashBookFilter) -> CashBookFilter:
     """Limit a filter to the entries that the caller may see. Raises `ScopeMissing`."""
     if sees_own_entries_only(caller):
-        return replace(which, member=caller.name)
+        return replace(which, member_id=caller.member_id)
     caller.require(Scope.REPORTS_READ)
     return which
 
@@ -90,7 +91,7 @@ async def download_booked_orders(
     return sheet_download(content, f"orders-{book.period.first}-{book.period.last}", form)
 
 
-class _Reader(PathTenant):
+class CashBookReader(PathTenant):
     """Also admits a member who takes cash."""
 
     async def __call__(self, tenant_id: str, request: Request) -> TenantId:
@@ -108,7 +109,7 @@ class _Reader(PathTenant):
 async def get_cash_book(
     request: Request,
     caller: CurrentCaller,
-    tenant: Annotated[TenantId, Depends(_Reader(Scope.REPORTS_READ))],
+    tenant: Annotated[TenantId, Depends(CashBookReader(Scope.REPORTS_READ))],
     books: Service[CashBookService],
     first: FirstDay = None,
     last: LastDay = None,
@@ -116,15 +117,18 @@ async def get_cash_book(
     method: Name = None,
     account: Name = None,
     member: Name = None,
+    member_id: UUID | None = None,
     limit: Limit = 50,
     cursor: Cursor = None,
     format: Annotated[SheetFormat | None, Query(description="Download the entries.")] = None,
 ) -> Any:
-    """List receipts, refunds and reversals by the day they were recorded, newest first.
+    """List receipts, refunds, reversals and expenses by the day they were recorded, newest first.
 
     A member who may take cash but not read reports gets only their own entries.
     """
-    which = CashBookFilter(kind=kind, method=method, account=account, member=member)
+    which = CashBookFilter(
+        kind=kind, method=method, account=account, member=member, member_id=member_id
+    )
     book = await books.open(tenant, first, last, visible_to(caller, which))
     if format is not None:
         return await download_cash_book(request, caller, book, format)

@@ -1,0 +1,187 @@
+"""Expenses: those that staff enter, and the handlers that book charges and fees."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import Final
+from uuid import UUID
+
+from commerce_agent.application.services.payments.receipts import BadReceipt, ReceiptDetails
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.expense import (
+    BadExpense,
+    Expense,
+    ExpenseCategory,
+    ExpenseNotReversible,
+    ExpenseSource,
+)
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
+from commerce_agent.domain.entities.shipment import Shipment
+from commerce_agent.domain.events.order_events import OrderEvent
+from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentReversed
+from commerce_agent.domain.events.shipment_events import ShipmentChanged
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
+from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel import limits
+from shared.kernel.errors import Detail
+from shared.kernel.ids import TenantId, new_id
+from shared.kernel.money import Money
+
+COURIER_BALANCE: Final = "courier_balance"
+"""The method of a booking's charge, which the courier service takes from the shop's balance."""
+
+
+@dataclass(frozen=True, slots=True)
+class ExpenseService:
+    """Records and reverses the expenses that staff enter."""
+
+    uow: UnitOfWorkFactory
+
+    async def record(
+        self,
+        tenant_id: TenantId,
+        amount: Money,
+        *,
+        category: ExpenseCategory,
+        method: ManualMethod,
+        actor: str,
+        paid_from: str | None = None,
+        note: str = "",
+        order_id: OrderId | None = None,
+        expense_id: UUID | None = None,
+    ) -> Expense:
+        """Book an expense of today. A repeat with the same ``expense_id`` books nothing.
+
+        Raises `BadExpense`, `BadText`, `OrderNotFound`.
+        """
+        if not 0 < amount.amount <= MAX_AMOUNT:
+            raise BadExpense("The amount is zero or too large.", field="amount")
+        if paid_from and method is ManualMethod.CASH:
+            raise BadExpense("Cash is not paid from a bank account.", field="paid_from")
+        details = ReceiptDetails(method=method, actor=actor, note=note, paid_into=paid_from)
+        expense_id = expense_id or new_id()
+        async with self.uow(tenant_id) as uow:
+            if amount.currency != (currency := (await uow.tenants.get(tenant_id)).currency):
+                message = Detail("The amount must be in %(currency)s.", currency=currency)
+                raise BadExpense(message, field="amount")
+            if order_id and (await uow.orders.get(order_id)).is_test:
+                raise BadExpense("A test order has no expenses.", field="order_id")
+            try:
+                details = await details.checked(uow)
+            except BadReceipt as error:
+                raise BadExpense(error.detail, **error.data | {"field": "paid_from"}) from error
+            expense = Expense(
+                id=expense_id,
+                source=ExpenseSource.MANUAL,
+                source_id=expense_id,
+                category=category,
+                amount=amount.amount,
+                currency=currency,
+                method=method.value,
+                account=details.paid_into or "",
+                note=details.note,
+                order_id=order_id,
+                actor=actor,
+                created_at=await uow.now(),
+            )
+            expense = await uow.expenses.add(expense) or await uow.expenses.get(expense_id)
+            await uow.commit()
+        return expense
+
+    async def get(self, tenant_id: TenantId, expense_id: UUID) -> Expense:
+        """Raises `ExpenseNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            return await uow.expenses.get(expense_id)
+
+    async def reverse(
+        self, tenant_id: TenantId, expense_id: UUID, *, actor: str, reason: str = ""
+    ) -> Expense:
+        """Take an expense back with an entry of today, and return that.
+
+        Raises `ExpenseNotFound`, `ExpenseNotReversible`, `BadText`.
+        """
+        reason = optional_line(reason, field="reason", longest=limits.REASON)
+        async with self.uow(tenant_id) as uow:
+            wrong = await uow.expenses.get(expense_id)
+            reversal = wrong.reversal(note=reason, actor=actor, at=await uow.now())
+            if (added := await uow.expenses.add(reversal)) is None:
+                raise ExpenseNotReversible
+            await uow.commit()
+        return added
+
+
+async def book_courier_charge(uow: UnitOfWork, event: ShipmentChanged) -> None:
+    """Bring a booking's entries to what it costs now."""
+    if not (await uow.orders.get(event.order_id)).is_test:
+        shipment = await uow.shipments.get(event.shipment_id)
+        await _book_difference(uow, _charge_of(shipment, event.occurred_at))
+        await offset_collection_fee(uow, event)
+
+
+async def offset_collection_fee(uow: UnitOfWork, event: OrderEvent | ShipmentChanged) -> None:
+    """Count once what a COD booking's charge and the fee withheld on its order have in common.
+
+    The trigger ``record_collection_fees`` books the fee itself.
+    """
+    order = await uow.orders.get(event.order_id)
+    if not order.write_offs or order.is_test:
+        return
+    shipment = (await uow.shipments.latest_of([order.id])).get(order.id)
+    if shipment is not None:
+        charge = _charge_of(shipment, event.occurred_at)
+        fee = order.written_off_as(WriteOffKind.COLLECTION_FEE) if shipment.cod_amount else 0
+        offset = replace(
+            charge,
+            source=ExpenseSource.FEE_OFFSET,
+            source_id=order.id,
+            category=ExpenseCategory.FEES,
+            amount=-min(fee, charge.amount),
+        )
+        await _book_difference(uow, offset)
+
+
+async def book_provider_fee(uow: UnitOfWork, event: PaymentReceived | PaymentReversed) -> None:
+    """Book the fee of a provider's payment, and take it back if the provider reverses that."""
+    payment = await uow.payments.get(event.payment_id)
+    if payment.account_id is None or (await uow.orders.get(payment.order_id)).is_test:
+        return
+    account, total = await uow.payment_accounts.get(payment.account_id), 0
+    if isinstance(event, PaymentReceived):  # a link can be paid more than once
+        earlier = await uow.expenses.of_source(ExpenseSource.PROVIDER_FEE, payment.id)
+        by_rate = account.fee_for(event.amount) - payment.customer_fee
+        fee = by_rate if event.provider_fee is None else event.provider_fee
+        total = sum(each.amount for each in earlier) + max(min(fee, event.amount), 0)
+    fees = Expense(
+        source=ExpenseSource.PROVIDER_FEE,
+        source_id=payment.id,
+        category=ExpenseCategory.FEES,
+        amount=total,
+        currency=event.currency,
+        method=payment.method,
+        order_id=payment.order_id,
+        payment_id=payment.id,
+        created_at=event.occurred_at,
+    )
+    await _book_difference(uow, fees)
+
+
+def _charge_of(shipment: Shipment, at: datetime) -> Expense:
+    return Expense(
+        source=ExpenseSource.COURIER_CHARGE,
+        source_id=shipment.id,
+        category=ExpenseCategory.SHIPPING,
+        amount=shipment.charge,
+        currency="IDR",
+        method=COURIER_BALANCE,
+        account=shipment.provider.value.title(),
+        order_id=shipment.order_id,
+        created_at=at,
+    )
+
+
+async def _book_difference(uow: UnitOfWork, total: Expense) -> None:
+    """Add what a source's entries lack of ``total``. The caller holds its order's lock."""
+    earlier = await uow.expenses.of_source(total.source, total.source_id)
+    if difference := total.amount - sum(each.amount for each in earlier):
+        await uow.expenses.add(replace(total, amount=difference, position=len(earlier)))

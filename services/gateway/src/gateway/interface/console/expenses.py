@@ -1,0 +1,110 @@
+"""Entering and reversing an expense, from the cash book."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.application.queries.packing_queries import PackingQueries
+from commerce_agent.application.services.expenses import ExpenseService
+from commerce_agent.application.services.reports.figures import Amount
+from commerce_agent.domain.entities.expense import BadExpense, ExpenseCategory
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from gateway.crm.dependencies import Service
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.orders.recording import account_names
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.controllers.crm.reports.expense_controller import (
+    categories_for,
+    get_reversible,
+    require_may_spend,
+)
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import _
+from shared.kernel import limits
+from shared.kernel.ids import new_id
+
+router = console_router("/console/expenses")
+
+
+class ExpenseForm(FormModel):
+    id: UUID | None = None
+    """Drawn with the form, so that a double tap books once."""
+    amount: str = Field(max_length=limits.AMOUNT)
+    category: ExpenseCategory
+    method: ManualMethod = ManualMethod.CASH
+    paid_from: str = Field(default="", max_length=limits.PAID_INTO)
+    note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
+    order: str = Field(default="", max_length=limits.NAME)
+
+
+class ReversalForm(FormModel):
+    reason: str = Field(default="", max_length=limits.REASON)
+
+
+@router.get("/new")
+async def new_expense_dialog(view: CurrentView) -> Response:
+    view.caller.require_may_collect(Right.TAKE_CASH)
+    return view.fragment(
+        "console/payments/new_expense.html",
+        expense_id=new_id(),
+        currency=view.shop.currency,
+        categories=categories_for(view.caller),
+        is_cash_only=not view.caller.may(Scope.PAYMENTS_RECORD),
+        accounts=await account_names(view),
+    )
+
+
+@router.post("")
+async def record_expense(
+    view: CurrentView,
+    form: Annotated[ExpenseForm, Form()],
+    expenses: Service[ExpenseService],
+    packing: Service[PackingQueries],
+) -> Response:
+    require_may_spend(view.caller, form.category, form.method)
+    order_id = None
+    if form.order:
+        if not (found := await packing.find_by_numbers(view.tenant_id, [form.order.upper()], [])):
+            raise FieldError("order", _("No order has this number."))
+        order_id = found[0][0]
+    try:
+        await expenses.record(
+            view.tenant_id,
+            parse_money("amount", form.amount, view.shop.currency),
+            category=form.category,
+            method=form.method,
+            actor=view.caller.name,
+            paid_from=None if form.method is ManualMethod.CASH else form.paid_from,
+            note=form.note,
+            order_id=order_id,
+            expense_id=form.id,
+        )
+    except BadExpense as error:
+        field = str(error.data["field"]).removesuffix("_id")
+        raise FieldError(field, error_message(error)) from error
+    return done(_("The expense is recorded."))
+
+
+@router.get("/{expense_id:uuid}")
+async def expense_dialog(
+    view: CurrentView, expense_id: UUID, expenses: Service[ExpenseService]
+) -> Response:
+    expense = await get_reversible(view.caller, expenses, view.tenant_id, expense_id)
+    amount = Amount(expense.amount, expense.currency)
+    return view.fragment("console/payments/expense.html", expense=expense, amount=amount)
+
+
+@router.post("/{expense_id:uuid}/reverse")
+async def reverse_expense(
+    view: CurrentView,
+    expense_id: UUID,
+    form: Annotated[ReversalForm, Form()],
+    expenses: Service[ExpenseService],
+) -> Response:
+    await get_reversible(view.caller, expenses, view.tenant_id, expense_id)
+    await expenses.reverse(view.tenant_id, expense_id, actor=view.caller.name, reason=form.reason)
+    return done(_("The expense is reversed."))

@@ -1,0 +1,160 @@
+"""Routes for expenses, and the rules for who may enter and reverse them."""
+
+from datetime import datetime
+from typing import Annotated, Self
+from uuid import UUID
+
+from fastapi import APIRouter, Depends
+from pydantic import Field
+
+from commerce_agent.application.ports.cash_book import CashBookFilter
+from commerce_agent.application.services.expenses import ExpenseService
+from commerce_agent.application.services.reports.cash_book import CashBookService
+from commerce_agent.application.services.reports.figures import Amount
+from commerce_agent.domain.entities.expense import Expense, ExpenseCategory, ExpenseSource
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.infrastructure.persistence.expenses.queries import SqlExpenseQueries
+from gateway.crm.dependencies import Collector, CurrentCaller, Service
+from gateway.domain.entities.api_key import Caller, Right, Scope
+from gateway.interface.controllers.crm.reports.cash_book_controller import (
+    CashBookReader,
+    FirstDay,
+    LastDay,
+    visible_to,
+)
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import (
+    Cursor,
+    Limit,
+    MoneyAmount,
+    PageOf,
+    RequestBody,
+    ResponseBody,
+    from_attributes,
+)
+from shared.kernel import limits
+from shared.kernel.ids import TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/expenses", tags=["payments"], route_class=ApiRoute
+)
+
+Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]
+
+
+class ExpenseCreate(RequestBody):
+    amount: MoneyAmount
+    category: ExpenseCategory
+    method: ManualMethod = ManualMethod.CASH
+    paid_from: str | None = Field(
+        default=None,
+        max_length=limits.PAID_INTO,
+        description="The number or bank of one of the shop's accounts. A transfer implies the only"
+        " one.",
+    )
+    note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
+    order_id: OrderId | None = None
+
+
+class ExpenseReversal(RequestBody):
+    reason: str = Field(default="", max_length=limits.REASON)
+
+
+class ExpenseResponse(ResponseBody):
+    id: UUID
+    amount: Amount = Field(description="Negative for an entry that takes an earlier one back.")
+    category: ExpenseCategory
+    source: ExpenseSource
+    source_id: UUID = Field(description="Its shipment, payment or order, or its first entry.")
+    method: str
+    account: str = Field(description="Empty for a fee, whose account is that of its payment.")
+    note: str
+    order_id: OrderId | None
+    payment_id: PaymentId | None
+    actor: str
+    member_id: UUID | None
+    created_at: datetime
+
+    @classmethod
+    def of(cls, expense: Expense) -> Self:
+        return from_attributes(cls, expense, amount=Amount(expense.amount, expense.currency))
+
+
+def categories_for(caller: Caller) -> list[ExpenseCategory]:
+    """List the categories that a caller may use. A cashier cannot book the owner's drawing."""
+    may_draw = caller.may(Scope.PAYMENTS_RECORD)
+    return [c for c in ExpenseCategory if may_draw or c is not ExpenseCategory.OWNER_DRAWING]
+
+
+def require_may_spend(caller: Caller, category: ExpenseCategory, method: ManualMethod) -> None:
+    """Let a member who takes cash enter what left their drawer. Raises `ScopeMissing`."""
+    caller.require_may_collect(Right.TAKE_CASH)
+    if method is not ManualMethod.CASH or category not in categories_for(caller):
+        caller.require(Scope.PAYMENTS_RECORD)
+
+
+async def get_reversible(
+    caller: Caller, expenses: ExpenseService, tenant_id: TenantId, expense_id: UUID
+) -> Expense:
+    """Return an expense that the caller may reverse. Raises `ScopeMissing`, `ExpenseNotFound`."""
+    caller.require_may_collect(Right.TAKE_CASH)
+    expense = await expenses.get(tenant_id, expense_id)
+    if expense.member_id != caller.member_id or expense.method != ManualMethod.CASH:
+        caller.require(Scope.PAYMENTS_RECORD)
+    return expense
+
+
+@router.post("", status_code=201)
+async def record_expense(
+    body: ExpenseCreate, tenant: Cashier, caller: CurrentCaller, expenses: Service[ExpenseService]
+) -> ExpenseResponse:
+    """Record an expense of today. Send an `Idempotency-Key`, or a retry books it again.
+
+    Returns 422 `bad_expense` for a wrong amount, currency or account, and for a test order.
+    """
+    require_may_spend(caller, body.category, body.method)
+    details = body.model_dump(exclude={"amount"})
+    expense = await expenses.record(tenant, body.amount.money(), actor=caller.name, **details)
+    return ExpenseResponse.of(expense)
+
+
+@router.get("")
+async def list_expenses(
+    tenant: Annotated[TenantId, Depends(CashBookReader(Scope.REPORTS_READ))],
+    caller: CurrentCaller,
+    books: Service[CashBookService],
+    queries: Service[SqlExpenseQueries],
+    first: FirstDay = None,
+    last: LastDay = None,
+    category: ExpenseCategory | None = None,
+    order_id: OrderId | None = None,
+    limit: Limit = 50,
+    cursor: Cursor = None,
+) -> PageOf[ExpenseResponse]:
+    """List a period's expenses, newest first. A cashier gets only their own."""
+    book = await books.open(tenant, first, last, visible_to(caller, CashBookFilter()))
+    wanted = {"category": category, "order_id": order_id, "member_id": book.which.member_id}
+    page = await queries.list(
+        tenant, book.period, book.shop.timezone, limit=limit, cursor=cursor, **wanted
+    )
+    return PageOf(data=[*map(ExpenseResponse.of, page.data)], next_cursor=page.next_cursor)
+
+
+@router.post("/{expense_id}/reverse", responses=errors(409))
+async def reverse_expense(
+    expense_id: UUID,
+    tenant: Cashier,
+    caller: CurrentCaller,
+    expenses: Service[ExpenseService],
+    body: ExpenseReversal | None = None,
+) -> ExpenseResponse:
+    """Take a manual expense back with an entry of today, and return that entry.
+
+    Returns 409 `expense_not_reversible` for an automatic or reversed one.
+    """
+    await get_reversible(caller, expenses, tenant, expense_id)
+    reason = body.reason if body else ""
+    reversal = await expenses.reverse(tenant, expense_id, actor=caller.name, reason=reason)
+    return ExpenseResponse.of(reversal)
