@@ -99,6 +99,18 @@ async def test_a_line_gets_only_the_lowest_price(orders_api, shirt):
     assert price(await basket(orders_api, shirt, 1)) == ("quantity", 70_000)
 
 
+async def test_a_corrected_order_keeps_the_sale_that_it_was_placed_on(orders_api, shirt):
+    order = await place(orders_api, await basket(orders_api, shirt, 2))
+    navy = shirt["variants"][0]["id"]
+    await orders_api.must("PATCH", f"/products/{shirt['id']}/variants/{navy}", {"sale": None})
+
+    url = f"/orders/{order['id']}"
+    await orders_api.must(
+        "POST", f"{url}/corrections", {"items": [{"line_id": navy, "quantity": 3}]}
+    )
+    assert price(await orders_api.must("GET", url)) == ("sale", 80_000)
+
+
 async def test_the_audit_log_has_the_sale(shirt, gateway_db):
     [entry] = await gateway_db.fetch(
         "SELECT CAST(data AS text) FROM audit_log"
