@@ -54,15 +54,17 @@ RULES = (
                    AS detail
             FROM sales s JOIN orders o ON o.tenant_id = s.tenant_id AND o.id = s.order_id
             CROSS JOIN LATERAL (
-                SELECT coalesce((array_agg(total ORDER BY sold_at))[1], o.total) AS total
-                FROM jsonb_to_recordset(o.earlier_bills) AS e (sold_at timestamptz, total bigint)
+                SELECT coalesce((array_agg(total ORDER BY sold_at))[1], o.total) AS total,
+                       coalesce((array_agg(refunds ORDER BY sold_at))[1], o.refunds) AS refunds
+                FROM jsonb_to_recordset(o.earlier_bills)
+                    AS e (sold_at timestamptz, total bigint, refunds jsonb)
                 WHERE sold_at >= s.at) AS b
             WHERE b.total > s.money + (
                 SELECT coalesce(sum(w.amount), 0)
                 FROM jsonb_to_recordset(o.write_offs) AS w (amount bigint, at timestamptz)
                 WHERE w.at <= s.at) + (
                 SELECT coalesce(sum(part::bigint), 0)
-                FROM jsonb_path_query(o.refunds, '$.done[*] ? (@.is_credit == true).shares[*]') c,
+                FROM jsonb_path_query(b.refunds, '$.done[*] ? (@.is_credit == true).shares[*]') c,
                      unnest(ARRAY[c ->> 'net', c ->> 'service', c ->> 'tax']) AS part)
             """,
     ),

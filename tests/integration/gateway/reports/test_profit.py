@@ -174,6 +174,31 @@ async def test_a_credit_comes_off_the_bill_when_the_order_is_paid(shirts):
     assert await shirts.ranking("top-products", "units") == [(7,)]
 
 
+async def test_a_reversal_leaves_the_day_of_a_sale_with_an_open_return(shirts, gateway_db):
+    today = utc_now()
+    await gateway_db.freeze(today - timedelta(days=2))
+    order = await shirts.sent_cod(M=10)
+    await shirts.received(order, "M", quantity=3)
+    await shirts.pay(order, 700_000)
+
+    await gateway_db.freeze(today)
+    await shirts.do(order, "reverse-payment", reason="Salah")
+
+    days = await shirts.ranking("gross-profit", "net_profit")
+    assert [each["amount"] for (each,) in days if each["amount"]] == [280_000, -280_000]
+
+
+async def test_a_swap_on_an_unpaid_order_sells_its_unit_once(shirts):
+    order = await shirts.sent_cod(M=3)
+    swap = await shirts.step(await shirts.received(order, "M", "L"), "replace")
+
+    await shirts.pay(order, 200_000)
+    await shirts.pay({"id": swap["replacement_id"]}, 100_000)
+
+    assert await shirts.ranking("returned-products", "units", "units_sold") == [(1, 3)]
+    assert await shirts.profits() == (120_000, 120_000)
+
+
 async def test_a_refused_parcel_leaves_the_goods_that_were_written_off(shirts):
     order = await shirts.sent_cod(M=2)
     returned = await shirts.step(await shirts.request(order, "M"), "approve")

@@ -60,7 +60,7 @@ async def record_costs(
 async def close_bill(
     connection: AsyncConnection, order: Order, *, stays_sold: bool
 ) -> dict[UUID, int | None]:
-    """Keep a sold order's bill before a correction overwrites it, and return its variants' costs.
+    """Keep a sold order's bill before it is overwritten, and return its variants' costs.
 
     An order that ``stays_sold`` has its sale taken back and entered again, so that the difference
     counts on the day of the correction.

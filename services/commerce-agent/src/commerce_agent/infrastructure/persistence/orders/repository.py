@@ -213,10 +213,13 @@ class SqlOrderRepository(TenantStore):
             if order.confirmed_at is not None:
                 await record_costs(self._connection, order)
         for order, changes, before in self._identity_map.changed():
-            costs = None
+            costs, was_paid = None, OrderStatus(before["status"]).is_paid
             if "corrected_at" in changes and changes.keys() & {"lines", "charges"}:
-                stays_sold = order.status.is_paid and OrderStatus(before["status"]).is_paid
+                stays_sold = order.status.is_paid and was_paid
                 costs = await close_bill(self._connection, order, stays_sold=stays_sold)
+            elif "refunds" in changes and was_paid and order.status is OrderStatus.CONFIRMED:
+                # A reopened order's credits are booked anew, and its earlier sale keeps the old.
+                await close_bill(self._connection, order, stays_sold=False)
             own = {name: value for name, value in changes.items() if name != "lines"}
             # All of them, because those of the loaded row may have been stale.
             own |= derived_values(order) | {"derived_version": order.version + 1}

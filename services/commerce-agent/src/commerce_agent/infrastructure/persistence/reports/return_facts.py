@@ -78,7 +78,7 @@ GOODS_BACK: Final = f"""
     ) v, LATERAL (
         SELECT at, least(sum(units) OVER w, v.units) AS units,
                least(sum(sales) OVER w, v.sales) AS sales, sum(arrived) OVER w AS arrived,
-               sum(CASE WHEN kind = 'exchange' THEN units ELSE 0 END) OVER w AS exchanged
+               sum(CASE WHEN at < o.books_since THEN units ELSE 0 END) OVER w AS earlier
         FROM (
             SELECT t.at, t.kind, t.quantity, t.quantity * l.unit_price, 0
             FROM ({TAKEN}) t JOIN ({LINES}) l ON t.item = (l.position + 1)::text
@@ -98,33 +98,31 @@ GOODS_BACK: Final = f"""
                ('product_sales', v.product_id::text, -back.sales),
                ('variant_units', v.variant_id::text, -back.units),
                ('variant_sales', v.variant_id::text, -back.sales),
-               ('units_back', v.product_id::text,
-                CASE WHEN o.refunded_at < o.books_since THEN 0
-                     WHEN b.at >= o.books_since THEN back.units - b.exchanged END)
+               ('units_back', v.product_id::text, greatest(back.units - b.earlier, 0))
     ) f (metric, key, total)
 """  # noqa: S608 - constants
 """Running totals of the units of ``o`` that are no longer sold: those in entries or those that
 arrived, whichever are more, so that a return and its refund count once."""
 
 RETURN_FIGURES: Final = """
-    returned AS (
-        SELECT o.id, o.books_since, r.received_at, r.replacement_id, l.* FROM sold o, LATERAL (
-            SELECT received_at, replacement_id, lines FROM returns
+    return_figures AS (
+        SELECT o.id, r.received_at AS at, f.metric, f.key, l.quantity AS value
+        FROM sold o, LATERAL (
+            SELECT received_at, lines FROM returns
             WHERE tenant_id = :tenant AND order_id = o.id AND received_at IS NOT NULL OFFSET 0
         ) r, jsonb_to_recordset(r.lines)
-            l (product_id text, variant_id text, reason text, quantity int8, wanted jsonb)
-    ), return_figures AS (
-        SELECT id, received_at AS at, f.metric, f.key, quantity AS value FROM returned, LATERAL (
-            VALUES ('returned_products', product_id),
-                   ('returned_variants', concat_ws(' ', product_id, variant_id, reason)),
-                   ('return_reasons', reason)) f (metric, key)
+            l (product_id text, variant_id text, reason text, quantity int8),
+        LATERAL (VALUES ('returned_products', l.product_id),
+                        ('returned_variants', concat_ws(' ', l.product_id, l.variant_id, l.reason)),
+                        ('return_reasons', l.reason)) f (metric, key)
         UNION ALL
-        SELECT r.id, new.confirmed_at, 'units_back', product_id, quantity FROM returned r, LATERAL (
-            SELECT confirmed_at FROM orders
-            WHERE tenant_id = :tenant AND id = r.replacement_id OFFSET 0) new
-        WHERE wanted ->> 'product_id' IS DISTINCT FROM product_id
-          AND new.confirmed_at >= books_since
+        SELECT o.id, o.at, 'units_back', l.product_id, -o.sign * l.quantity
+        FROM bills o JOIN sold USING (id), LATERAL (
+            SELECT lines FROM returns WHERE tenant_id = :tenant AND replacement_id = o.id
+              AND NOT sold.is_sale AND o.confirmed_at >= o.books_since OFFSET 0
+        ) r, jsonb_to_recordset(r.lines) l (product_id text, quantity int8, wanted jsonb)
+        WHERE l.wanted ->> 'product_id' = l.product_id
     )
 """
-"""The figures of the ``sold`` orders' returns, on the day of each parcel's arrival. A swap within a
-product is not in ``units_back``, because its replacement already stands for the unit."""
+"""The figures of the ``sold`` orders' returns, on the day of each parcel's arrival. A replacement
+of the same product takes its units out of ``units_back``, so that they are not sold twice."""
