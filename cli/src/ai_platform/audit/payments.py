@@ -17,8 +17,8 @@ _EXCHANGED = """(SELECT coalesce(sum(s.net + s.service + s.tax), 0)
 RULES = (
     Rule(
         name="ledger-unbalanced",
-        promise="Every posting sums to zero, and captured minus refunded equals allocated plus"
-        " unapplied.",
+        promise="Every posting sums to zero, and captured plus borne minus refunded equals"
+        " allocated plus unapplied.",
         query="""
             WITH posted AS (
                 SELECT tenant_id, payment_id,
@@ -44,7 +44,7 @@ RULES = (
             LEFT JOIN crooked c ON c.tenant_id = p.tenant_id AND c.payment_id = p.id
             WHERE p.tenant_id = ANY(:tenants)
               AND (c.payment_id IS NOT NULL
-                   OR p.captured - p.refunded <> p.allocated + p.unapplied
+                   OR p.captured + p.borne - p.refunded <> p.allocated + p.unapplied
                    OR (p.captured, p.refunded, p.allocated, p.unapplied)
                       <> (coalesce(l.captured, 0), coalesce(l.refunded, 0),
                           coalesce(l.allocated, 0), coalesce(l.unapplied, 0)))
@@ -136,6 +136,34 @@ RULES = (
                    concat('says ', p.moved, '; entries come to ', coalesce(l.moved, '{}')) AS detail
             FROM payments p LEFT JOIN posted l USING (tenant_id, id)
             WHERE tenant_id = ANY(:tenants) AND p.moved <> coalesce(l.moved, '{}')
+            """,
+    ),
+    Rule(
+        name="fee-borne-wrong",
+        promise="The shop bears no more for an order than was kept of its money, and the order, the"
+        " receipt and the ledger name the same amount.",
+        query="""
+            WITH sides AS (
+                SELECT e.tenant_id, coalesce(e.order_id, p.order_id) AS id, e.amount AS posted,
+                       0 AS noted, 0 AS borne, 0 AS kept
+                FROM ledger_entries e
+                JOIN payments p ON p.tenant_id = e.tenant_id AND p.id = e.payment_id
+                WHERE e.tenant_id = ANY(:tenants) AND e.account = 'borne'
+                UNION ALL
+                SELECT tenant_id, key::uuid, 0, value::bigint, 0, 0
+                FROM payments, jsonb_each_text(borne_fees) WHERE tenant_id = ANY(:tenants)
+                UNION ALL
+                SELECT tenant_id, id, 0, 0, -w.amount * (w.kind = 'fee_borne')::int,
+                       w.amount * (w.kind = 'collection_fee')::int
+                FROM orders, jsonb_to_recordset(write_offs) AS w (kind text, amount bigint)
+                WHERE tenant_id = ANY(:tenants)
+            )
+            SELECT tenant_id, ARRAY['order:' || id] AS ids,
+                   'bears ' || sum(borne) || ' of ' || sum(kept) || '; its receipts say '
+                   || sum(noted) || ', the ledger ' || sum(posted) AS detail
+            FROM sides GROUP BY tenant_id, id
+            HAVING sum(borne) NOT BETWEEN 0 AND sum(kept)
+                OR sum(borne) <> sum(posted) OR sum(borne) <> sum(noted)
             """,
     ),
     Rule(

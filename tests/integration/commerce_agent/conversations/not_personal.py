@@ -13,7 +13,7 @@ COLUMNS = {
     "former_member_names": "name",
     "import_runs": "kind",
     "inbox_events": "source body_sha256 reason",
-    "ledger_entries": "method currency actor",
+    "ledger_entries": "method refund_method refund_account currency actor",
     "message_anomalies": "reason",
     "message_charges": "pricing",
     "messages": "content_type",
@@ -26,7 +26,7 @@ COLUMNS = {
     "payment_proofs": "path mimetype digest decided_by",
     "payments": "reference currency url provider_id method paid_ids paid_currency refund_actor"
     " page_token code_method code biller_code transaction_ids unconfirmed_id"
-    " recorded_by reversed_by paid_into moved",
+    " recorded_by reversed_by paid_into moved kept_fees borne_fees payouts",
     "queue_messages": "queue kind key ordering_key",
     "reconciliations": "differences",
     "report_totals": "metric",

@@ -31,11 +31,16 @@ from commerce_agent.domain.events.order_events import (
     OrderRefunded,
     OrderReopened,
     OrderRestRequested,
+    OrderResumed,
     OrderReversed,
     OrderShipped,
     OrderTrackingSet,
 )
-from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentRefunded
+from commerce_agent.domain.events.payment_events import (
+    PaymentReceived,
+    PaymentRefunded,
+    PaymentRefundReversed,
+)
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Task
 
@@ -91,7 +96,7 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
         ConversationMoved: planning.plan_chat_rating,
     }),
     "courier bookings": Batch({
-        OrderEvent | PaymentRefunded: review_bookings,
+        OrderEvent | PaymentRefunded | PaymentRefundReversed: review_bookings,
     }),
     "notifications": Enqueue({
         OrderPaid: tasks.paid_notification,
@@ -109,7 +114,8 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     }),
     "customers' order counts": Batch({
         OrderPaid | OrderRefunded | OrderReversed | OrderReopened | OrderCorrected
-        | OrderPartPaid | OrderCancelled | PaymentRefunded: recount_orders,
+        | OrderPartPaid | OrderCancelled | OrderResumed | PaymentRefunded
+        | PaymentRefundReversed: recount_orders,
     }),
 }  # fmt: skip
 """The steps run from top to bottom, which is also the order in which they take locks."""

@@ -99,6 +99,15 @@ async def a_rest_was_waived_and_paid_too(story: Story) -> set[str]:
     return {f"order:{story.order}"}
 
 
+@plant("fee-borne-wrong")
+async def it_bears_a_fee_without_an_entry(story: Story) -> set[str]:
+    order = await story.held_order()
+    await story.db.execute(
+        "UPDATE payments SET borne_fees = jsonb_build_object($1::uuid, 5)", order
+    )
+    return {f"order:{order}"}
+
+
 @plant("payment-moved-wrong")
 async def it_pays_another_order_without_an_entry(story: Story) -> set[str]:
     order = await story.held_order()

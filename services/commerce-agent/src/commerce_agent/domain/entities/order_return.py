@@ -254,6 +254,11 @@ class Return(Aggregate):
         self._become(ReturnStatus.COMPLETED, actor, at)
         self.amounts, self.replacement_id = amounts, replacement_id
 
+    def reopen(self, *, actor: str, at: datetime) -> None:
+        """Wait for a refund or a replacement again, because its refund was reversed."""
+        self.status = ReturnStatus.RECEIVED
+        self.announce(actor=actor, at=at)
+
     def require_next(self, target: ReturnStatus) -> None:
         """Raise `IllegalReturnTransition` unless the return can move to this status."""
         if not self.status.can_become(target):

@@ -1,11 +1,12 @@
 """Payment entity: one attempt to pay for an order, with its balance and refunds."""
 
 import random
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Final, TypedDict
 
+from commerce_agent.domain.entities.payments.payout import Payout
 from commerce_agent.domain.events import payment_events
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payments import (
@@ -150,6 +151,12 @@ class Payment(Aggregate):
     """The reversed payment whose money this one holds, with another method, account or date."""
     is_remittance: bool = False
     """True if it was recorded for a COD order after dispatch, so that a courier collected it."""
+    kept_fees: Mapping[OrderId, int] = field(default_factory=dict)
+    """What a courier or a bank kept of the customer's money for each order."""
+    borne_fees: Mapping[OrderId, int] = field(default_factory=dict)
+    """The fees that `bear_fee` has moved from `kept_fees` into the balance."""
+    payouts: tuple[Payout, ...] = ()
+    """The refunds that staff paid themselves. Releases up to 0.3.0 did not list them."""
     _postings: list[Posting] = field(default_factory=list, init=False, repr=False)
 
     @classmethod
@@ -252,6 +259,17 @@ class Payment(Aggregate):
         """The allocated money by order, the payment's own first."""
         own = self.balance.allocated - sum(self.moved.values())
         return ({self.order_id: own} if own else {}) | dict(self.moved)
+
+    @property
+    def gross_applied(self) -> dict[OrderId, int]:
+        """What the customer has paid for each order: `applied`, and the kept fee."""
+        applied, fees = self.applied, self.kept_fees if self.status.has_money else {}
+        return {key: applied.get(key, 0) + fees.get(key, 0) for key in (*applied, *fees)}
+
+    @property
+    def order_ids(self) -> set[OrderId]:
+        """The orders that a change of this payment can concern."""
+        return {self.order_id, *self.moved, *self.kept_fees, *self.borne_fees}
 
     @property
     def is_issued(self) -> bool:
@@ -396,6 +414,41 @@ class Payment(Aggregate):
             raise BadApplication(left=self.applied.get(order_id, 0))
         self._move(order_id, -amount, actor=actor, at=at)
 
+    def bear_fee(self, order_id: OrderId, leaving: int, *, actor: str) -> int:
+        """Apply an order's kept fee if ``leaving`` takes all of its money, and return that fee.
+
+        The whole fee moves at once, so a receipt pays an order for as long as it credits it.
+        """
+        fee = self.kept_fees.get(order_id, 0)
+        if not fee or leaving < self.applied.get(order_id, 0):
+            return 0
+        self.move_fee(order_id, fee, order_id, actor=actor)
+        if self.status is PaymentStatus.REFUNDED:  # an earlier release left the fee out
+            self.status = PaymentStatus.PARTLY_REFUNDED
+        return fee
+
+    def move_fee(
+        self, order_id: OrderId, amount: int, holder: OrderId | None, *, actor: str
+    ) -> None:
+        """Bear an order's fee, or if negative stop. It pays ``holder``, or else is unapplied."""
+        self.balance, postings = self.balance.add(amount, LedgerAccount.BORNE, applied=bool(holder))
+        other = None if order_id == self.order_id else order_id
+        self._post([replace(e, fee_order_id=other) for e in postings], actor=actor, order_id=holder)
+        self.kept_fees = _added(self.kept_fees, order_id, -amount)
+        self.borne_fees = _added(self.borne_fees, order_id, amount)
+
+    def withdraw_fees(self, *, actor: str) -> list[tuple[OrderId, int, OrderId | None]]:
+        """Take the borne fees out of the balance, and return what `move_fee` needs to undo that."""
+        moves = []
+        for order_id in list(self.borne_fees):
+            held: dict[OrderId | None, int] = {order_id: 0, None: self.balance.unapplied}
+            held.update(self.applied.items())
+            for holder, amount in held.items():
+                if part := min(amount, self.borne_fees.get(order_id, 0)):
+                    self.move_fee(order_id, -part, holder, actor=actor)
+                    moves.append((order_id, part, holder))
+        return moves
+
     def ask_refund(
         self,
         amount: int,
@@ -425,7 +478,9 @@ class Payment(Aggregate):
         self.refund_asked = self.balance.refunded
         self.refunds_dropped += 1
 
-    def refund(self, amount: int, *, by_hand: bool = False, at: datetime) -> None:
+    def refund(
+        self, amount: int, *, by_hand: bool = False, at: datetime, payout: Payout | None = None
+    ) -> None:
         """Record a completed refund. Raises `BadRefund`, `IllegalPaymentTransition`."""
         if not 1 <= amount <= self.balance.left:
             raise BadRefund(left=self.balance.left)
@@ -435,6 +490,7 @@ class Payment(Aggregate):
             self._transition_to(target, at)
         first = self.refund_order_id if asked else None
         balance, postings = self.balance.refund(amount)
+        postings = _paid_as(payout, postings) if payout else postings
         self._withdraw(balance, postings, actor=self.refund_actor if asked else "", first=first)
         self.by_hand += amount if by_hand else 0
         fields = self._event_fields(at)
@@ -451,11 +507,42 @@ class Payment(Aggregate):
         )
         self.refund_asked = max(self.refund_asked, self.balance.refunded)
 
+    def reverse_payout(
+        self, payout: Payout, pays: Collection[OrderId], *, actor: str, reason: str, at: datetime
+    ) -> None:
+        """Take a recorded refund back. Orders in ``pays`` get their part; the rest is unapplied.
+
+        This change is outside the `PaymentStatus` transitions.
+        """
+        parts = [(each.order_id, each.amount) for each in payout.parts if each.order_id in pays]
+        for order_id, amount in (*parts, (None, payout.amount - sum(n for _, n in parts))):
+            source = LedgerAccount.REFUNDED
+            self.balance, postings = self.balance.add(amount, source, applied=bool(order_id))
+            self._post(_paid_as(payout, postings), actor=actor, order_id=order_id)
+        self.by_hand -= payout.amount
+        self.drop_refund()  # the next refund may reach a total that an earlier key has named
+        self.status = PaymentStatus.PARTLY_REFUNDED if self.balance.refunded else PaymentStatus.PAID
+        self.status_at = at
+        undone = replace(payout, reversed_at=at, reversed_by=actor)
+        self.payouts = tuple(undone if each is payout else each for each in self.payouts)
+        fields = self._event_fields(at)
+        fields["order_id"] = payout.parts[0].order_id if payout.parts else self.order_id
+        self._record(
+            payment_events.PaymentRefundReversed(
+                **fields,
+                amount=payout.amount,
+                currency=self.balance.currency,
+                actor=actor,
+                reason=reason,
+            )
+        )
+
     def reverse(self, *, at: datetime, actor: str = "", reason: str = "") -> None:
         """Record a reversal by the provider, or by ``actor``. Raises `IllegalPaymentTransition`."""
         self._transition_to(PaymentStatus.REVERSED, at)
         self.reversed_by, self.reversal_reason = actor, reason
-        taken = self.balance.left
+        self.withdraw_fees(actor=actor)
+        taken, self.kept_fees = self.balance.left, {}
         self._withdraw(*self.balance.reverse(), actor=actor)
         self.paid_ids, self.refund_asked, self.customer_fee = (), self.balance.refunded, 0
         self._record(
@@ -560,11 +647,7 @@ class Payment(Aggregate):
             self._postings.append(replace(posting, actor=actor, order_id=other))
             if other is not None:
                 sign = 1 if posting.credit is LedgerAccount.ALLOCATED else -1
-                moved = {
-                    **self.moved,
-                    other: self.moved.get(other, 0) + sign * posting.amount.amount,
-                }
-                self.moved = {key: amount for key, amount in moved.items() if amount}
+                self.moved = _added(self.moved, other, sign * posting.amount.amount)
 
     def _transition_to(self, target: PaymentStatus, at: datetime) -> None:
         if not self.status.can_become(target):
@@ -597,6 +680,18 @@ class _EventFields(TypedDict):
     payment_id: PaymentId
     order_id: OrderId
     reference: str
+
+
+def _added(amounts: Mapping[OrderId, int], order_id: OrderId, amount: int) -> dict[OrderId, int]:
+    changed = {**amounts, order_id: amounts.get(order_id, 0) + amount}
+    return {key: each for key, each in changed.items() if each}
+
+
+def _paid_as(payout: Payout, postings: Sequence[Posting]) -> tuple[Posting, ...]:
+    return tuple(
+        replace(each, refund_method=payout.method, refund_account=payout.paid_from)
+        for each in postings
+    )
 
 
 def new_reference(order_number: str, attempt: int, rng: random.Random) -> str:

@@ -216,6 +216,15 @@ class OrderRefunded(OrderEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class OrderResumed(OrderEvent):
+    """The refund that had ended the order was reversed, so it is paid again."""
+
+    name: ClassVar[str] = "order.resumed"
+
+    number: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderReversed(OrderEvent):
     """The provider reversed the order's payment."""
 

@@ -76,6 +76,18 @@ class PaymentRefunded(PaymentEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class PaymentRefundReversed(PaymentEvent):
+    """Staff took back a refund that they had recorded by mistake."""
+
+    name: ClassVar[str] = "payment.refund_reversed"
+
+    amount: int
+    currency: str
+    actor: str
+    reason: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentReversed(PaymentEvent):
     """The provider reversed a payment that it had confirmed, or ``actor`` a recorded one."""
 

@@ -8,8 +8,10 @@ import math
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
+from uuid import UUID
 
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of
 from commerce_agent.domain.value_objects.pricing import (
     FEES,
@@ -87,11 +89,18 @@ def ask_refund(order: Order, items: RefundItems, *, left: int, restock: bool | N
 
 def ask_refund_amount(order: Order, amount: int, *, restock: bool | None = None) -> None:
     """Note that the next refund returns an amount of a paid order's money."""
-    _note(order, by_amount(refundable(order, order.paid), amount), restock)
+    _note(order, by_amount(refundable(order, order.gross_paid), amount), restock)
 
 
 def record_refund(
-    order: Order, amount: int, *, left: int, as_asked: bool, at: datetime, restock: bool = False
+    order: Order,
+    amount: int,
+    *,
+    left: int,
+    as_asked: bool,
+    at: datetime,
+    restock: bool = False,
+    refund_id: UUID | None = None,
 ) -> None:
     """Add a completed refund of ``amount``, out of ``left``, to the order's refunds.
 
@@ -107,17 +116,19 @@ def record_refund(
         [replace(each, restocked=each.units if restock else 0) for each in part]
         for part in (requested, other)
     ]
-    added = (Refund(tuple(each), at) for each in (_unrecorded(_unrefunded(order), left), *taken))
+    earlier = Refund(tuple(_unrecorded(_unrefunded(order), left)), at)
+    added = (earlier, *(Refund(tuple(each), at, id=refund_id) for each in taken))
     done = (*refunds.done, *(each for each in added if each.shares))
     owed = _without(owed, requested)
     is_open = _sum(owed) and amount < left
-    order.refunds = replace(refunds, done=done, owed=tuple(owed)) if is_open else Refunds(done=done)
+    kept = replace(refunds, owed=tuple(owed)) if is_open else Refunds(undone=refunds.undone)
+    order.refunds = replace(kept, done=done)
 
 
 def record_exchange(order: Order, items: RefundItems, *, at: datetime) -> int:
     """Take exchanged units out of a paid order, and return the money that leaves it with them."""
-    shares = quote_refund(order, items, left=order.paid)
-    earlier = Refund(tuple(_unrecorded(_unrefunded(order), order.paid)), at)
+    shares = quote_refund(order, items, left=order.gross_paid)
+    earlier = Refund(tuple(_unrecorded(_unrefunded(order), order.gross_paid)), at)
     added = (each for each in (earlier, Refund(tuple(shares), at, is_exchange=True)) if each.shares)
     order.refunds = replace(order.refunds, done=(*order.refunds.done, *added))
     return _sum(shares)
@@ -128,7 +139,7 @@ def refit_refunds(order: Order) -> None:
 
     Each keeps its amount and its units. What a share no longer holds is spread over the others.
     """
-    refunds, order.refunds = order.refunds.done, Refunds()
+    refunds, order.refunds = order.refunds.done, Refunds(undone=order.refunds.undone)
     for refund in refunds:
         left, had = _unrefunded(order), {each.item: each for each in refund.shares}
         kept = [_within(had.get(each.item, Share(item=each.item)), each) for each in left]
@@ -139,7 +150,8 @@ def refit_refunds(order: Order) -> None:
             for taken, own in zip(_without(left, rest), kept, strict=True)
             if taken != Share(item=taken.item)
         )
-        order.refunds = Refunds(done=(*order.refunds.done, replace(refund, shares=tuple(shares))))
+        done = (*order.refunds.done, replace(refund, shares=tuple(shares)))
+        order.refunds = replace(order.refunds, done=done)
 
 
 def _within(share: Share, maximum: Share) -> Share:
@@ -201,13 +213,14 @@ def _after_discounts(order: Order) -> list[int]:
 
 
 def _unrefunded(order: Order) -> list[Share]:
-    """Take the refunds and the write-offs out of the paid shares, in the order they happened."""
-    shares, written_off = paid_shares(order), order.written_off.amount
+    """Take the refunds and the waivers out of the paid shares, in the order they happened."""
+    waivers = [each for each in order.write_offs if each.kind is WriteOffKind.WAIVED]
+    shares, waived = paid_shares(order), sum(each.amount for each in waivers)
     for refund in order.refunds.done:
-        if written_off and refund.at >= order.write_offs[-1].at:
-            shares, written_off = _lowered(shares, written_off), 0
+        if waived and refund.at >= waivers[-1].at:
+            shares, waived = _lowered(shares, waived), 0
         shares = _without(shares, refund.shares)
-    return _lowered(shares, written_off)
+    return _lowered(shares, waived)
 
 
 def _lowered(shares: Sequence[Share], amount: int) -> list[Share]:

@@ -68,7 +68,7 @@ def credit_shares(order: Order, lines: Sequence[ReturnLine]) -> list[Share]:
     """Return what the customer paid for each line's units, or owes for them on an unpaid order."""
     if order.status is OrderStatus.REFUNDED:
         return [Share(item="") for _ in lines]
-    left = order.paid + order.amount_due.amount
+    left = order.gross_paid + order.amount_due.amount
     return [quote_refund(order, items_of([each]), left=left)[0] for each in lines]
 
 

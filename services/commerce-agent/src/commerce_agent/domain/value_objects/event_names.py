@@ -18,8 +18,10 @@ EVENTS: Final = frozenset(
         "order": "cancelled confirmed delivered expired hold_extended line_set paid processing"
         " corrected correction_declined correction_requested"
         " credit_granted part_paid proof_received proof_rejected refunded reopened rest_overdue"
-        " rest_requested repriced returned reversed shipped started tracking_set written_off",
-        "payment": "applied disputed ended received recorded refunded reversed started",
+        " rest_requested repriced resumed returned reversed shipped started tracking_set"
+        " written_off",
+        "payment": "applied disputed ended received recorded refund_reversed refunded reversed"
+        " started",
         "payment_account": "added updated",
         "whatsapp_template": "status_changed",
         "product": "created deleted restored retired updated",

@@ -326,6 +326,8 @@ class LedgerAccount(StrEnum):
     """Money applied to an order."""
     UNAPPLIED = "unapplied"
     """Money not applied to an order. It is owed to the customer until staff decide."""
+    BORNE = "borne"
+    """A kept fee that the shop stands in for, so that the customer gets all that they paid."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -338,32 +340,43 @@ class Posting:
     order_id: OrderId | None = None
     """The order whose money `LedgerAccount.ALLOCATED` holds, unless it is the payment's own."""
     actor: str = ""
+    fee_order_id: OrderId | None = None
+    """The order whose fee `LedgerAccount.BORNE` holds, unless it is the payment's own."""
+    refund_method: ManualMethod | None = None
+    """How a refund left the shop, unless that was the way its receipt came."""
+    refund_account: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Balance:
-    """Minor units of one currency. At any time captured - refunded = allocated + unapplied."""
+    """Minor units of one currency: captured + borne - refunded = allocated + unapplied."""
 
     currency: str
     captured: int = 0
     refunded: int = 0
     allocated: int = 0
     unapplied: int = 0
+    borne: int = 0
 
     @property
     def left(self) -> int:
         """The amount that can still be refunded."""
-        return self.captured - self.refunded
+        return self.captured + self.borne - self.refunded
 
     def capture(self, amount: int, *, applied: bool) -> tuple["Balance", tuple[Posting, ...]]:
         """Return the balance and postings after a capture."""
+        return self.add(amount, LedgerAccount.CAPTURED, applied=applied)
+
+    def add(
+        self, amount: int, source: LedgerAccount, *, applied: bool
+    ) -> tuple["Balance", tuple[Posting, ...]]:
+        """Return the balance and postings after money comes from ``source``, or goes back to it."""
         account = LedgerAccount.ALLOCATED if applied else LedgerAccount.UNAPPLIED
-        after = replace(
-            self,
-            captured=self.captured + amount,
-            **{account.value: getattr(self, account.value) + amount},
+        changes = {source: -amount if source is LedgerAccount.REFUNDED else amount, account: amount}
+        after = replace(self, **{k.value: getattr(self, k.value) + n for k, n in changes.items()})
+        return after, self._postings(
+            (source, account, max(amount, 0)), (account, source, max(-amount, 0))
         )
-        return after, self._postings((LedgerAccount.CAPTURED, account, amount))
 
     def refund(self, amount: int) -> tuple["Balance", tuple[Posting, ...]]:
         """Return the balance and postings after a refund, which uses unapplied money first."""

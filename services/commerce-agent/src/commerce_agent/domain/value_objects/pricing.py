@@ -278,6 +278,9 @@ class Share:
     def amount(self) -> int:
         return self.net + self.service + self.tax
 
+    def __neg__(self) -> "Share":
+        return replace(Share(item=self.item) - self, restocked=-self.restocked)
+
     def __sub__(self, taken: "Share") -> "Share":
         return Share(
             item=self.item,
@@ -300,6 +303,8 @@ class Refund:
     """True if it lowered what the customer still had to pay, so that no money moved."""
     return_id: UUID | None = None
     """The return that a credit is for."""
+    id: UUID | None = None
+    """The id of the payouts, if staff paid it themselves."""
 
     @property
     def amount(self) -> int:
@@ -321,6 +326,8 @@ class Refunds:
     """What is not yet paid out of that refund. Several receipts can each pay a part of it."""
     restock: bool | None = None
     """Whether its units return to stock; ``None`` if they do unless they have left the shop."""
+    undone: tuple[Refund, ...] = ()
+    """Reversed refunds, each with its negation, which the reports count on their own days."""
 
     @property
     def amount_owed(self) -> int:
@@ -330,6 +337,12 @@ class Refunds:
     def amount_credited(self) -> int:
         """The part of the total that returns took off what was still due."""
         return sum(each.amount for each in self.done if each.is_credit)
+
+    def without(self, refunds: Sequence[Refund], *, at: datetime) -> "Refunds":
+        """Move reversed refunds from `done` to `undone`."""
+        negated = (replace(e, shares=tuple(-share for share in e.shares), at=at) for e in refunds)
+        done = tuple(each for each in self.done if each not in refunds)
+        return replace(self, done=done, undone=(*self.undone, *refunds, *negated))
 
     def moved(self, old: Sequence[OrderLine], new: Sequence[OrderLine]) -> "Refunds":
         """Follow the lines to their new positions. A removed line's shares get no item."""

@@ -391,7 +391,9 @@ LANGUAGE plpgsql SECURITY DEFINER
 SET search_path = public, pg_temp SET enable_seqscan = off SET jit = off AS $$
 BEGIN
     PERFORM audit_write(NEW.tenant_id, step.action, o.id, o.number, jsonb_build_object(
-        'payment_id', NEW.id, 'amount', step.amount, 'method', NEW.method,
+        'payment_id', NEW.id, 'amount', step.amount, 'method', coalesce(
+            CASE step.action WHEN 'refund.recorded' THEN NEW.payouts -> -1 ->> 'method' END,
+            NEW.method),
         'currency', coalesce(NEW.paid_currency, NEW.currency)))
     FROM orders o, (VALUES
         ('payment.recorded', NEW.captured - coalesce(OLD.captured, 0), NEW.recorded_by <> ''),
@@ -402,6 +404,7 @@ BEGIN
         ('refund.requested', NEW.refund_asked - NEW.refunded,
          NEW.refund_asked <> OLD.refund_asked),
         ('refund.recorded', NEW.by_hand - OLD.by_hand, true),
+        ('refund.reversed', OLD.by_hand - NEW.by_hand, true),
         ('refund.completed', NEW.refunded - NEW.by_hand - OLD.refunded + OLD.by_hand,
          NEW.status <> 'reversed')
     ) step (action, amount, applies)

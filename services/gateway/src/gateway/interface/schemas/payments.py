@@ -7,8 +7,8 @@ from pydantic import Field, model_validator
 
 from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
-from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentStatus
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId, RefundId
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod, PaymentStatus
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.pricing import RefundLine
@@ -16,7 +16,20 @@ from shared.kernel import limits
 from shared.kernel.money import Money
 
 
-class Refund(RequestBody):
+class RefundWay(RequestBody):
+    """How the money that you hand back yourself leaves the shop."""
+
+    method: ManualMethod | None = Field(
+        default=None, description="How you paid it. By default the way that the payment came."
+    )
+    paid_from: str | None = Field(
+        default=None,
+        max_length=limits.NAME,
+        description="The shop's bank account that it left, by number or bank.",
+    )
+
+
+class Refund(RefundWay):
     amount: int | None = Field(
         default=None,
         strict=True,
@@ -74,6 +87,21 @@ class PaymentReversal(RequestBody):
     notify: bool = Field(default=True, description="Tell the customer.")
 
 
+class RefundReversal(RequestBody):
+    reason: str = Field(min_length=1, max_length=limits.REASON)
+
+
+class RecordedRefundResponse(ResponseBody):
+    id: RefundId = Field(description="The same on every payment that paid a part of the refund.")
+    amount: MoneyAmount
+    method: str
+    paid_from: str
+    recorded_by: str
+    created_at: datetime
+    reversed_by: str
+    reversed_at: datetime | None
+
+
 class AppliedMoneyResponse(ResponseBody):
     order_id: OrderId
     amount: MoneyAmount
@@ -101,6 +129,9 @@ class PaymentResponse(ResponseBody):
         description="Money that is not applied to an order. Refund it or apply it."
     )
     applied: list[AppliedMoneyResponse] = Field(default=[], description="The orders that it pays.")
+    recorded_refunds: list[RecordedRefundResponse] = Field(
+        default=[], description="The refunds that staff paid themselves, oldest first."
+    )
     paid_at: datetime | None = Field(
         default=None, description="The date that staff gave, or else when they recorded it."
     )
@@ -138,6 +169,18 @@ class PaymentResponse(ResponseBody):
             applied=[
                 AppliedMoneyResponse(order_id=order_id, amount=money(amount))
                 for order_id, amount in payment.applied.items()
+            ],
+            recorded_refunds=[
+                from_attributes(
+                    RecordedRefundResponse,
+                    each,
+                    amount=money(each.amount),
+                    method=each.method or payment.method,
+                    paid_from=payment.paid_into if each.paid_from is None else each.paid_from,
+                    recorded_by=each.actor,
+                    created_at=each.at,
+                )
+                for each in payment.payouts
             ],
             paid_at=payment.paid_at or (payment.created_at if payment.is_recorded else None),
             amount=MoneyAmount.model_validate(payment.amount),

@@ -11,6 +11,7 @@ from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStat
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects import ids
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from gateway.interface.schemas.payments import RefundWay
 from shared.kernel import limits
 
 Answer = Annotated[str, Field(max_length=limits.RETURN_NOTE, description="Sent to the customer.")]
@@ -64,7 +65,7 @@ class ReturnArrival(RequestBody):
     )
 
 
-class ReturnRefund(RequestBody):
+class ReturnRefund(RefundWay):
     by_hand: bool = Field(default=False, description="You have sent the money yourself.")
 
 

@@ -13,7 +13,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.customer import Customer, CustomerBusy, SameCustomer
 from commerce_agent.domain.events.customer_events import CustomerForgotten
 from commerce_agent.domain.events.order_events import OrderEvent
-from commerce_agent.domain.events.payment_events import PaymentRefunded
+from commerce_agent.domain.events.payment_events import PaymentEvent
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.customers.contact import ConsentSource, StopScope
 from commerce_agent.domain.value_objects.ids import CustomerId
@@ -231,7 +231,7 @@ async def erase_customer(uow: UnitOfWork, customer: Customer) -> None:
     )
 
 
-async def recount_orders(uow: UnitOfWork, events: Sequence[OrderEvent | PaymentRefunded]) -> None:
+async def recount_orders(uow: UnitOfWork, events: Sequence[OrderEvent | PaymentEvent]) -> None:
     """Recalculate the order count and spending of the customers of these events' orders."""
     orders = [await uow.orders.get(each.order_id) for each in events]
     await uow.customers.count_orders(order.customer_id for order in orders)

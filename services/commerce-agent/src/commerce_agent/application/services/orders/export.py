@@ -140,7 +140,7 @@ def _cells(overview: OrderOverview, zone: ZoneInfo) -> Mapping[str, Value]:
         "unapplied": in_major_units(own.unapplied),
         **{
             kind.value: Amount(order.written_off_as(kind), order.currency).in_major_units
-            for kind in WriteOffKind
+            for kind in (WriteOffKind.WAIVED, WriteOffKind.COLLECTION_FEE)
         },
     }
 

@@ -70,27 +70,40 @@ async def complete_sale(
             await uow.tx.enqueue(check_task(other.id))
 
 
+async def paying_receipts(uow: UnitOfWork, order: Order) -> list[Payment]:
+    """Return the receipts that hold what the customer has paid for an order."""
+    receipts = [e for e in await uow.payments.receipts_of(order.id) if e.status.has_money]
+    recorded = [each for each in receipts if each.is_recorded]
+    is_noted = sum(each.kept_fees.get(order.id, 0) for each in recorded) == order.kept_fee
+    # Release 0.3.0, which may run during an upgrade, notes a fee only on its order.
+    if not is_noted and (order.paid or order.status.is_paid):
+        for each in recorded:
+            fees = {**each.kept_fees, order.id: order.kept_fee if each is recorded[-1] else 0}
+            each.kept_fees = {key: fee for key, fee in fees.items() if fee}
+    return [each for each in receipts if order.id in each.gross_applied]
+
+
+def bear_fee(receipt: Payment, order: Order, leaving: int, *, actor: str, at: datetime) -> None:
+    """Let the shop stand in for a kept fee, if ``leaving`` takes all of the receipt's money."""
+    order.bear_fee(receipt.bear_fee(order.id, leaving, actor=actor), at=at)
+
+
 async def release_receipts(
     uow: UnitOfWork, order: Order, *, actor: str, at: datetime
 ) -> list[Payment]:
     """Make all of an order's money unapplied, and return the receipts that held it."""
-    receipts = [
-        each for each in await uow.payments.receipts_of(order.id) if order.id in each.applied
-    ]
-    for receipt in receipts:
-        amount = receipt.applied[order.id]
-        receipt.unapply(order.id, amount, actor=actor, at=at)
-        order.withdraw(amount)
-    return receipts
+    parts = await take_off(uow, order, order.gross_paid, actor=actor, at=at)
+    return [receipt for receipt, _ in parts]
 
 
 async def take_off(
     uow: UnitOfWork, order: Order, amount: int, *, actor: str, at: datetime
 ) -> list[tuple[Payment, int]]:
     """Make some of an order's money unapplied, the newest first, and return each receipt's part."""
-    parts, receipts = [], await uow.payments.receipts_of(order.id)
+    parts, receipts = [], await paying_receipts(uow, order)
     for receipt in sorted(receipts, key=lambda each: each.created_at, reverse=True):
-        if part := min(amount, receipt.applied.get(order.id, 0)):
+        if part := min(amount, receipt.gross_applied[order.id]):
+            bear_fee(receipt, order, part, actor=actor, at=at)
             receipt.unapply(order.id, part, actor=actor, at=at)
             order.withdraw(part)
             parts.append((receipt, part))

@@ -108,6 +108,7 @@ async def book_receipts(
         payment = await enter_receipt(
             uow, first, details, applied=applied, unapplied=unapplied, rng=rng, at=at
         )
+        payment.kept_fees = {each.order.id: each.fee for each in customer_shares if each.fee}
         payments.append(payment)
         for share in customer_shares:
             await revive_expired(

@@ -5,6 +5,8 @@ from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.application.services.payments.applications import (
+    lock_orders,
+    paying_receipts,
     reopen_order,
     withdraw_from_orders,
 )
@@ -77,11 +79,16 @@ async def reverse_receipt(
 ) -> None:
     """Take a receipt's money out of the books, and reopen the orders that it paid."""
     applied, balance, at = payment.applied, payment.balance, await uow.now()
+    for order in (await lock_orders(uow, payment.order_ids)).values():
+        await paying_receipts(uow, order)
+        borne = payment.borne_fees.get(order.id, 0)
+        order.drop_fee(payment.kept_fees.get(order.id, 0) + borne, borne=borne, at=at)
+    gross = payment.gross_applied
     await _void(uow, payment, reason=reason, actor=actor, at=at)
     for order, _ in await withdraw_from_orders(uow, payment, applied):
         await reopen_order(uow, order, at=at)
     if notify:
-        for order_id, lost in (applied or {payment.order_id: balance.left}).items():
+        for order_id, lost in (gross or {payment.order_id: balance.left}).items():
             await uow.tx.enqueue(reversal_task(order_id, payment.id, Money(lost, balance.currency)))
 
 
@@ -113,12 +120,16 @@ async def correct_receipt(
     if (details.method, details.paid_into, details.paid_at) == before:
         raise BadReceipt("Give another method, bank account or date.", field="method")
     order, at = await uow.orders.get(wrong.order_id), await uow.now()
-    applied, unapplied = wrong.applied, wrong.balance.unapplied
+    borne = wrong.withdraw_fees(actor=actor)
+    applied, unapplied, fees = wrong.applied, wrong.balance.unapplied, wrong.kept_fees
     reason = optional_line(reason, field="reason", longest=limits.REASON)
     await _void(uow, wrong, reason=reason, actor=actor, at=at)
     payment = await enter_receipt(
         uow, order, details, applied=applied, unapplied=unapplied, rng=rng, at=at, corrects=wrong.id
     )
+    payment.kept_fees = fees
+    for move in borne:
+        payment.move_fee(*move, actor=actor)
     await escalate_unapplied(uow, order, payment)
     return payment
 

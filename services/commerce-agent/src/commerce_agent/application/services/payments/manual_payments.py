@@ -24,6 +24,10 @@ from commerce_agent.application.services.payments.corrections import (
     reverse_receipt,
 )
 from commerce_agent.application.services.payments.escalations import resolve_unapplied
+from commerce_agent.application.services.payments.refund_reversal import (
+    orders_to_lock,
+    reverse_refund,
+)
 from commerce_agent.application.services.payments.status_sync import (
     PaymentConflict,
     PaymentStatusSync,
@@ -38,7 +42,7 @@ from commerce_agent.domain.services.payments.receipt_shares import (
     require_currency,
     require_within_due,
 )
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus
 from commerce_agent.domain.value_objects.text import line
 from shared.kernel import limits
@@ -228,9 +232,33 @@ class ManualPaymentService:
         async with self.uow(tenant_id) as uow:
             unlocked = await find_reversible(uow, order_id, payment_id)
         async with self.uow(tenant_id) as uow:
-            await lock_orders(uow, [unlocked.order_id, *unlocked.applied, order_id])
+            await lock_orders(uow, [*unlocked.order_ids, order_id])
             payment = await find_reversible(uow, order_id, unlocked.id)
             await reverse_receipt(uow, payment, reason=reason, actor=actor, notify=notify)
+            await uow.commit()
+        return payment
+
+    async def reverse_refund(
+        self,
+        tenant_id: TenantId,
+        payment_id: PaymentId,
+        refund_id: RefundId,
+        *,
+        reason: str,
+        actor: str,
+    ) -> Payment:
+        """Take back a refund that was recorded by mistake. The customer is not told.
+
+        Raises `PaymentNotFound`, `RefundNotFound`, `CannotReverseRefund`, `RefundInProgress`,
+        `BadText`.
+        """
+        reason = line(reason, field="reason", longest=limits.REASON)
+        async with self.uow(tenant_id) as uow:
+            concerned = await orders_to_lock(uow, payment_id, refund_id)
+        async with self.uow(tenant_id) as uow:
+            await lock_orders(uow, concerned)
+            payment = await uow.payments.get(payment_id)
+            await reverse_refund(uow, payment, refund_id, reason=reason, actor=actor)
             await uow.commit()
         return payment
 
@@ -269,7 +297,7 @@ class ManualPaymentService:
         """Find the orders to lock, in a transaction apart: a payment is read after its locks."""
         async with self.uow(tenant_id) as uow:
             payment = await uow.payments.get(payment_id)
-        return [payment.order_id, *payment.applied]
+        return list(payment.order_ids)
 
 
 def _require_movable(payment: Payment, source: Order, target: Order) -> None:

@@ -23,9 +23,11 @@ from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.payments.payout import Payout, PayoutPart
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.payments.rules import PaymentIssue, find_payment_issue
 from commerce_agent.domain.services.refund_shares import record_refund
+from commerce_agent.domain.value_objects.ids import RefundId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.domain.value_objects.pricing import Refunds
@@ -228,22 +230,34 @@ async def refund(
     *,
     by_hand: bool = False,
     at: datetime,
+    payout: Payout | None = None,
 ) -> None:
     """Record a refund, and mark the order refunded when none of its money is left.
 
     Raises `BadRefund`.
     """
     applied, as_asked = payment.applied, payment.refund_due is not None
-    payment.refund(amount, by_hand=by_hand, at=at)
-    for refunded, part in await withdraw_from_orders(uow, payment, applied):
+    payment.refund(amount, by_hand=by_hand, at=at, payout=payout)
+    losses, key = await withdraw_from_orders(uow, payment, applied), payout.id if payout else None
+    if payout:
+        parts = tuple(PayoutPart(each.id, part, each.status) for each, part in losses)
+        payment.payouts += (replace(payout, parts=parts),)
+    for refunded, part in losses:
         if refunded.status.is_paid:
-            await _refund_paid_order(uow, refunded, part, payment, as_asked=as_asked, at=at)
+            await _refund_paid_order(uow, refunded, part, payment, key, as_asked=as_asked, at=at)
         else:
             await reopen_order(uow, refunded, at=at)
 
 
 async def _refund_paid_order(
-    uow: UnitOfWork, order: Order, amount: int, payment: Payment, *, as_asked: bool, at: datetime
+    uow: UnitOfWork,
+    order: Order,
+    amount: int,
+    payment: Payment,
+    refund_id: RefundId | None,
+    *,
+    as_asked: bool,
+    at: datetime,
 ) -> None:
     """Book money that has left a paid order, and restock the units that it was for.
 
@@ -256,20 +270,21 @@ async def _refund_paid_order(
     wants_restock = order.refunds.restock if as_asked else None
     restock = is_in_shop if wants_restock is None else wants_restock
     known = len(order.refunds.done)
-    if restock and not order.paid:
+    if restock and not order.gross_paid:
         await uow.stock.put_back(order)
+    left = order.gross_paid + amount
     record_refund(
-        order, amount, left=order.paid + amount, as_asked=as_asked, restock=restock, at=at
+        order, amount, left=left, as_asked=as_asked, restock=restock, at=at, refund_id=refund_id
     )
     shares = [each for done in order.refunds.done[known:] for each in done.shares if each.units]
-    if order.paid and shares:
+    if order.gross_paid and shares:
         if restock:
             lines = (replace(order.lines[int(s.item) - 1], quantity=s.units) for s in shares)
             await uow.stock.put_back(replace(order, lines=tuple(lines), refunds=Refunds()))
         if is_in_shop and not order.refunds.remaining(order.lines):
             for receipt in await release_receipts(uow, order, actor=payment.refund_actor, at=at):
                 await escalate_unapplied(uow, order, receipt)
-    if not order.paid:
+    if not order.gross_paid:
         order.refund(at=at)
 
 

@@ -41,6 +41,7 @@ from commerce_agent.domain.services.payments.deadlines import payment_deadline
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import (
+    ManualMethod,
     PaymentMethod,
     PaymentProvider,
     PaymentStatus,
@@ -224,6 +225,8 @@ class PaymentService:
         items: RefundItems | None = None,
         restock: bool | None = None,
         order_id: OrderId | None = None,
+        method: ManualMethod | None = None,
+        paid_from: str | None = None,
     ) -> Payment:
         """Refund ``amount``, what was paid for ``items``, or the whole remaining balance.
 
@@ -232,9 +235,10 @@ class PaymentService:
         ``expected_refunded`` is the refunded total that the caller saw, to stop a repeat.
         ``restock`` says whether the units return to stock; by default they do until dispatch.
         ``order_id`` limits the refund to one of the orders that the payment pays.
+        ``method`` and ``paid_from`` say how staff paid it; by default as the payment came.
 
         Raises:
-            PaymentNotFound, BadRefund, RefundInProgress, BadText: nothing is changed.
+            PaymentNotFound, BadRefund, RefundInProgress, BadText, BadReceipt: nothing is changed.
             BadRefundItems, SurplusFirst: these items cannot be refunded from this payment.
             NothingToRestock: ``restock`` is true for a refund that returns no units.
             VersionConflict: another refund was booked since.
@@ -243,11 +247,18 @@ class PaymentService:
                 known.
         """
         request = RefundRequest(
-            actor=actor, amount=amount, items=items, reason=reason, by_hand=by_hand, restock=restock
+            actor=actor,
+            amount=amount,
+            items=items,
+            reason=reason,
+            by_hand=by_hand,
+            restock=restock,
+            method=method,
+            paid_from=paid_from,
         )
         async with self.uow(tenant_id) as uow:
             unlocked = await uow.payments.get(payment_id)
-            concerned = await orders_concerned(uow, [unlocked.order_id, *unlocked.applied])
+            concerned = await orders_concerned(uow, unlocked.order_ids)
         async with self.uow(tenant_id) as uow:
             await lock_orders(uow, concerned)
             payment = await uow.payments.get(payment_id)

@@ -46,29 +46,32 @@ class ReceiptDetails:
             raise BadReceipt("The date of a payment cannot be in the future.", field="paid_at")
         if self.paid_at is not None and self.paid_at < _EARLIEST_DATE:
             raise BadReceipt("The date of the payment is too long ago.", field="paid_at")
-        accounts = (await uow.tenants.get(uow.tx.tenant_id)).payment_settings.bank_accounts
         note = optional_line(self.note, field="note", longest=limits.PAYMENT_NOTE)
-        return replace(self, note=note, paid_into=self._account_among(accounts))
+        account = await find_account(uow, self.method, self.paid_into, field="paid_into")
+        return replace(self, note=note, paid_into=account)
 
-    def _account_among(self, accounts: tuple[BankAccount, ...]) -> str:
-        names = [account_name(each) for each in accounts]
-        if not self.paid_into:
-            is_implied = self.method is ManualMethod.BANK_TRANSFER and len(names) == 1
-            return names[0] if is_implied else ""
-        if self.method is ManualMethod.CASH:
-            raise BadReceipt("Cash is not paid into a bank account.", field="paid_into")
-        found = {
-            name
-            for name, account in zip(names, accounts, strict=True)
-            if _compact(self.paid_into) in map(_compact, (name, account.number, account.bank))
-        }
-        if len(found) != 1:
-            message = Detail(
-                "Name one of the shop's bank accounts: %(accounts)s.",
-                accounts=", ".join(names) or "-",
-            )
-            raise BadReceipt(message, field="paid_into", choices=names)
-        return found.pop()
+
+async def find_account(
+    uow: UnitOfWork, method: ManualMethod, wanted: str | None, *, field: str
+) -> str:
+    """Return the shop's account with this number or bank, or its only one. Raises `BadReceipt`."""
+    accounts = (await uow.tenants.get(uow.tx.tenant_id)).payment_settings.bank_accounts
+    names = [account_name(each) for each in accounts]
+    if not wanted:
+        return names[0] if method is ManualMethod.BANK_TRANSFER and len(names) == 1 else ""
+    if method is ManualMethod.CASH:
+        raise BadReceipt("Cash is not paid into a bank account.", field=field)
+    found = {
+        name
+        for name, account in zip(names, accounts, strict=True)
+        if _compact(wanted) in map(_compact, (name, account.number, account.bank))
+    }
+    if len(found) != 1:
+        message = Detail(
+            "Name one of the shop's bank accounts: %(accounts)s.", accounts=", ".join(names) or "-"
+        )
+        raise BadReceipt(message, field=field, choices=names)
+    return found.pop()
 
 
 def account_name(account: BankAccount) -> str:

@@ -6,16 +6,23 @@ Each function runs in the caller's transaction. `outcomes.refund` books a part o
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from commerce_agent.application.services.payments.applications import lock_orders
+from commerce_agent.application.services.payments.applications import (
+    bear_fee,
+    lock_orders,
+    paying_receipts,
+)
 from commerce_agent.application.services.payments.escalations import resolve_refunded
 from commerce_agent.application.services.payments.outcomes import refund
+from commerce_agent.application.services.payments.receipts import BadReceipt, find_account
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
+from commerce_agent.domain.entities.payments.payout import Payout
 from commerce_agent.domain.services.refund_shares import ask_refund, ask_refund_amount
 from commerce_agent.domain.services.returns import require_outside_returns
-from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.ids import OrderId, RefundId, ReturnId
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.pricing import (
     BadRefundItems,
     NothingToRestock,
@@ -25,6 +32,7 @@ from commerce_agent.domain.value_objects.pricing import (
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Conflict
+from shared.kernel.ids import new_id
 
 
 class NotPaid(Conflict):
@@ -42,6 +50,12 @@ class RefundRequest:
     reason: str = ""
     by_hand: bool = False
     restock: bool | None = None
+    method: ManualMethod | None = None
+    """How staff paid their part; ``None`` for the way that each receipt came."""
+    paid_from: str | None = None
+    """The shop's account that it left, by number or bank."""
+    return_id: ReturnId | None = None
+    """The return that it completes."""
 
     def __post_init__(self) -> None:
         reason = optional_line(self.reason, field="reason", longest=limits.REASON)
@@ -53,7 +67,7 @@ async def orders_concerned(uow: UnitOfWork, order_ids: Iterable[OrderId]) -> set
     found = set(order_ids)
     for order_id in list(found):
         for receipt in await uow.payments.receipts_of(order_id):
-            found |= {receipt.order_id, *receipt.applied}
+            found |= receipt.order_ids
     return found
 
 
@@ -64,8 +78,7 @@ async def refund_order(
 
     Raises `NotPaid`, and as `PaymentService.refund` does.
     """
-    receipts = await uow.payments.receipts_of(order.id)
-    paying = [each for each in receipts if order.id in each.applied]
+    receipts, paying = await uow.payments.receipts_of(order.id), await paying_receipts(uow, order)
     sources = paying or [e for e in receipts if e.order_id == order.id and e.balance.unapplied]
     if not sources:
         raise NotPaid
@@ -77,13 +90,16 @@ async def refund_order(
     elif not order.status.is_paid:
         raise BadRefundItems("Items can be refunded only on a paid order. Refund an amount.")
     else:
-        amount = ask_refund(order, request.items, left=order.paid, restock=request.restock)
+        amount = ask_refund(order, request.items, left=order.gross_paid, restock=request.restock)
     parts = split_refund(order, sources, amount, first=first)
     # A receipt returns its unapplied money first, which would not be what was asked for.
     if any(e.balance.unapplied and (request.items or e.order_id != order.id) for e in parts):
         raise SurplusFirst
     applied = sum(max(part - each.balance.unapplied, 0) for each, part in parts.items())
     await _note(uow, {order: applied}, parts, request)
+    at = await uow.now()
+    for each, part in parts.items():
+        bear_fee(each, order, part - each.balance.unapplied, actor=request.actor, at=at)
     await _pay_out(uow, parts, request, order.id if applied else None)
     return list(parts)
 
@@ -96,15 +112,17 @@ async def refund_receipt(
     Items may cost more than this receipt holds; their order's other receipts then pay the rest.
     Returns the receipts, this one first. Raises as `PaymentService.refund` does.
     """
-    orders = await lock_orders(uow, payment.applied)
+    orders, at = await lock_orders(uow, payment.gross_applied), await uow.now()
+    for order in orders.values():
+        await paying_receipts(uow, order)
     if request.items is not None:
         if payment.balance.unapplied:
             raise SurplusFirst
-        for order in (orders[key] for key in payment.applied if order_id in (None, key)):
+        for order in (orders[key] for key in payment.gross_applied if order_id in (None, key)):
             if request.items.lines.keys() <= {each.id for each in order.lines}:
                 return await refund_order(uow, order, request, first=payment)
         raise BadRefundItems
-    applied = {key: held for key, held in payment.applied.items() if order_id in (None, key)}
+    applied = {key: held for key, held in payment.gross_applied.items() if order_id in (None, key)}
     left = payment.balance.unapplied + sum(applied.values())
     amount = left if request.amount is None else request.amount
     if payment.refund_due is not None and not request.by_hand:
@@ -119,6 +137,8 @@ async def refund_receipt(
             losses[orders[key]] = min(rest, applied[key])
             rest -= applied[key]
     await _note(uow, losses, {payment: amount}, request)
+    for order, lost in losses.items():
+        bear_fee(payment, order, lost, actor=request.actor, at=at)
     await _pay_out(uow, {payment: amount}, request, next((each.id for each in losses), None))
     return [payment]
 
@@ -140,7 +160,7 @@ def split_refund(
 
 def _refundable(receipt: Payment, order: Order) -> int:
     surplus = receipt.balance.unapplied if receipt.order_id == order.id else 0
-    return receipt.applied.get(order.id, 0) + surplus
+    return receipt.gross_applied.get(order.id, 0) + surplus
 
 
 async def _note(
@@ -180,16 +200,43 @@ async def _pay_out(
     uow: UnitOfWork, parts: Mapping[Payment, int], request: RefundRequest, order_id: OrderId | None
 ) -> None:
     """Book the parts that staff paid themselves, and queue the others for their providers."""
-    at = await uow.now()
+    at, refund_id = await uow.now(), RefundId(new_id())
+    own = [each for each in parts if request.by_hand or each.is_recorded]
+    if (request.method or request.paid_from) and not own:
+        message = "A provider refunds the way it was paid. Give a method only for money you sent."
+        raise BadReceipt(message, field="method")
     for payment, part in parts.items():
-        by_hand = request.by_hand or payment.is_recorded
+        by_hand = payment in own
         payment.ask_refund(
             part, actor=request.actor, reason=request.reason, by_hand=by_hand, order_id=order_id
         )
         if by_hand:
             order = await uow.orders.get(payment.order_id)
-            await refund(uow, order, payment, part, by_hand=True, at=at)
+            method, paid_from = await _way_out(uow, payment, request)
+            payout = Payout(
+                id=refund_id,
+                amount=part,
+                at=at,
+                actor=request.actor,
+                method=method,
+                paid_from=paid_from,
+                return_id=request.return_id,
+                is_with_provider=len(own) < len(parts),
+            )
+            await refund(uow, order, payment, part, by_hand=True, at=at, payout=payout)
             await resolve_refunded(uow, payment, by_hand=True, at=at)
         if not payment.is_recorded:
             payment.schedule_check(at)
             await uow.tx.enqueue(check_task(payment.id, payment.check_at))
+
+
+async def _way_out(
+    uow: UnitOfWork, receipt: Payment, request: RefundRequest
+) -> tuple[ManualMethod | None, str | None]:
+    """Return a payout's method and account, or neither if they are the receipt's."""
+    if not (request.method or request.paid_from):
+        return None, None
+    method = request.method or ManualMethod.BANK_TRANSFER
+    if receipt.is_recorded and method == receipt.method and not request.paid_from:
+        return method, receipt.paid_into
+    return method, await find_account(uow, method, request.paid_from, field="paid_from")

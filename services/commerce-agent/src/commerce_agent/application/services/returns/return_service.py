@@ -58,6 +58,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.pricing import Share
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from shared.kernel.ids import TenantId, new_id
@@ -306,14 +307,21 @@ class ReturnService:
         return found
 
     async def refund(
-        self, tenant_id: TenantId, return_id: ReturnId, *, actor: str, by_hand: bool = False
+        self,
+        tenant_id: TenantId,
+        return_id: ReturnId,
+        *,
+        actor: str,
+        by_hand: bool = False,
+        method: ManualMethod | None = None,
+        paid_from: str | None = None,
     ) -> Return:
         """Settle a received return, also in place of an exchange.
 
         Its value first lowers what is still due, and the rest is refunded. A worker asks the
         provider, and staff get a ticket if it refuses. With no money to return, it just ends.
 
-        Raises `RefundInProgress`, `SurplusFirst`.
+        Raises `RefundInProgress`, `SurplusFirst`, `BadReceipt`.
         """
         async with self._step(tenant_id, return_id, actor) as step:
             uow, order, found = step.uow, step.order, step.order_return
@@ -325,7 +333,15 @@ class ReturnService:
             found.complete(amounts, None, actor=actor, at=step.at)
             await uow.stock.release_wanted(order, found)
             await end_if_settled(uow, order, actor=actor, at=step.at)
-            request = RefundRequest(actor=actor, items=items, by_hand=by_hand, restock=False)
+            request = RefundRequest(
+                actor=actor,
+                items=items,
+                by_hand=by_hand,
+                restock=False,
+                method=method,
+                paid_from=paid_from,
+                return_id=found.id,
+            )
             for receipt in await refund_order(uow, order, request) if money else ():
                 if receipt.refund_due is not None:
                     await uow.tx.enqueue(check_task(receipt.id))

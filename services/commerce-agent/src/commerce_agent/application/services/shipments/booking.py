@@ -39,7 +39,7 @@ from commerce_agent.domain.entities.shipment import (
 )
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.events.order_events import OrderEvent, OrderReopened
-from commerce_agent.domain.events.payment_events import PaymentRefunded
+from commerce_agent.domain.events.payment_events import PaymentEvent
 from commerce_agent.domain.services.delivery.couriers import (
     COURIERS,
     BookingNotSetUp,
@@ -232,7 +232,7 @@ async def booking_request(uow: UnitOfWork, order: Order, shipment: Shipment) -> 
     )
 
 
-async def review_bookings(uow: UnitOfWork, events: Sequence[OrderEvent | PaymentRefunded]) -> None:
+async def review_bookings(uow: UnitOfWork, events: Sequence[OrderEvent | PaymentEvent]) -> None:
     """Queue a check of each booking that no longer fits its order after these events."""
     reopened = {each.order_id for each in events if isinstance(each, OrderReopened)}
     for order_id in {each.order_id for each in events}:

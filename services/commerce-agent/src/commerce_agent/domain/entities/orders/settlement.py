@@ -21,6 +21,7 @@ from commerce_agent.domain.events.order_events import (
     OrderReopened,
     OrderRestOverdue,
     OrderRestRequested,
+    OrderResumed,
     OrderReversed,
     OrderWrittenOff,
 )
@@ -112,6 +113,16 @@ class Settlement(OrderState):
 
     def written_off_as(self, kind: WriteOffKind) -> int:
         return sum(each.amount for each in self.write_offs if each.kind is kind)
+
+    @property
+    def kept_fee(self) -> int:
+        """What couriers and banks kept of the customer's money, unless `paid` has it by now."""
+        return self.written_off.amount - self.written_off_as(WriteOffKind.WAIVED)
+
+    @property
+    def gross_paid(self) -> int:
+        """What the customer has paid and not got back, which refunds and exchanges share out."""
+        return self.paid + self.kept_fee
 
     @property
     def settled(self) -> int:
@@ -237,6 +248,20 @@ class Settlement(OrderState):
         """Count money that no longer pays the order. The caller decides what becomes of it."""
         self.paid -= amount
 
+    def restore(self, amount: int) -> None:
+        """Count money that pays the order again, because its refund was reversed."""
+        self.paid += amount
+
+    def bear_fee(self, amount: int, *, at: datetime) -> None:
+        """Count a kept fee as paid, so that it can leave the order. Negative undoes that."""
+        self.paid += amount
+        self._take_back(WriteOffKind.FEE_BORNE, amount, at)
+
+    def drop_fee(self, amount: int, *, borne: int, at: datetime) -> None:
+        """Take back the fee of a reversed receipt, of which the shop had ``borne`` this much."""
+        self._take_back(WriteOffKind.COLLECTION_FEE, amount, at)
+        self._take_back(WriteOffKind.FEE_BORNE, -borne, at)
+
     def write_off(
         self, amount: int, kind: WriteOffKind, *, reason: str, actor: str, at: datetime
     ) -> None:
@@ -331,6 +356,12 @@ class Settlement(OrderState):
             )
         )
 
+    def resume(self, *, at: datetime) -> None:
+        """Undo `refund`. This change is outside the `OrderStatus` transitions."""
+        is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+        self.status = OrderStatus(self.fulfilment_status.value) if is_begun else OrderStatus.PAID
+        self._record(OrderResumed(**self._event_fields(at), number=self.number or ""))
+
     def reverse(self, *, at: datetime) -> None:
         """Mark the order as refunded by a provider reversal. Raises `IllegalOrderTransition`."""
         self._require_transition(OrderStatus.REFUNDED)
@@ -350,7 +381,7 @@ class Settlement(OrderState):
         return self.status.is_paid or self.status is OrderStatus.CONFIRMED
 
     def reopen(self, *, hold: timedelta, at: datetime) -> None:
-        """Wait for payment again, after money was withdrawn. Write-offs are taken back.
+        """Wait for payment again, after money was withdrawn. Waivers are taken back.
 
         This change is outside the `OrderStatus` transitions. An order that `runs_unpaid` keeps its
         fulfilment, and one that has left the shop is collected later. Any other begins again.
@@ -363,11 +394,7 @@ class Settlement(OrderState):
                 Detail("an order that is %(status)s cannot be reopened", status=self.status.value)
             )
         self.status = OrderStatus.CONFIRMED
-        for kind in WriteOffKind:
-            if amount := self.written_off_as(kind):
-                self.write_offs += (
-                    WriteOff(kind=kind, amount=-amount, reason="", actor="", at=at),
-                )
+        self._take_back(WriteOffKind.WAIVED, self.written_off_as(WriteOffKind.WAIVED), at)
         is_ready = self.is_pick_up and self.fulfilment_status is FulfilmentStatus.SHIPPED
         if self.fulfilment_status.is_dispatched and not (is_ready or self.is_paid_at_hand_over):
             self.collect_later = True
@@ -385,6 +412,10 @@ class Settlement(OrderState):
                 **self._event_fields(at), number=self.number or "", expires_at=self.expires_at
             )
         )
+
+    def _take_back(self, kind: WriteOffKind, amount: int, at: datetime) -> None:
+        if amount:
+            self.write_offs += (WriteOff(kind=kind, amount=-amount, reason="", actor="", at=at),)
 
     def _require_settles(self, amount: int) -> None:
         self._require_transition(OrderStatus.PAID)

@@ -9,6 +9,8 @@ class WriteOffKind(StrEnum):
     WAIVED = "waived"
     COLLECTION_FEE = "collection_fee"
     """The customer paid it, and a courier or a bank kept it."""
+    FEE_BORNE = "fee_borne"
+    """Negative: a collection fee that now counts as paid, because the shop stands in for it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

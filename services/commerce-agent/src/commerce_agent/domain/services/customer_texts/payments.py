@@ -219,8 +219,7 @@ def receipt_of(
     if len(parts) <= 1 and not any(unpaid.values()):  # a free order has no payment
         method, paid_at = rows[0] if rows else ("", _local_time(order.confirmed_at, timezone))
         return receipt_text(order, language, method=method, paid_at=paid_at)
-    fee = order.written_off_as(WriteOffKind.COLLECTION_FEE)  # paid with the last part
-    amounts = [each.applied[order.id] + (fee if each is parts[-1] else 0) for each in parts]
+    amounts = [each.gross_applied[order.id] for each in parts]
     lines = [
         f"• {format_money(Money(amount, order.currency), language)} – {', '.join(row)}"
         for amount, row in zip(amounts, rows, strict=True)

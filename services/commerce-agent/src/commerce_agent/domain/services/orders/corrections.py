@@ -9,7 +9,6 @@ from dataclasses import replace
 
 from commerce_agent.domain.entities.order import MAX_LINES, BadOrder, Order, OrderIncomplete
 from commerce_agent.domain.entities.orders.line import OrderLine
-from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.services.payments.rules import Obstacle, PaymentChoices
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of, total_before_payment
 from commerce_agent.domain.value_objects.delivery import BadDelivery, Delivery
@@ -55,7 +54,7 @@ def require_repriceable(order: Order, after: Order) -> None:
         raise OrderNotCorrectable(
             "Nothing was paid for this order, so its total cannot change.", reason="free"
         )
-    if after.total.amount <= order.settled - order.paid - order.written_off_as(WriteOffKind.WAIVED):
+    if after.total.amount <= sum(each.amount for each in order.refunds.done):
         raise OrderNotCorrectable(
             "Nothing would be left to pay for. Cancel or refund the order.", reason="free"
         )

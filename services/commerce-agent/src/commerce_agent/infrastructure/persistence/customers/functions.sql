@@ -39,6 +39,7 @@ LANGUAGE sql SECURITY DEFINER SET search_path = public, pg_temp AS $$
                  ('conversation.returned', 'note'),
                  ('order.cancelled', 'reason'),
                  ('order.shipped', 'tracking'),
+                 ('payment.refund_reversed', 'reason'),
                  ('payment.refunded', 'reason')) personal (name, field)
     WHERE e.tenant_id = nullif(current_setting('app.tenant', true), '')::uuid
       AND e.name = personal.name AND body->>personal.field <> ''

@@ -1,7 +1,7 @@
--- Enforce the transitions of `OrderStatus`, with four exceptions. Paying an order that the shop
+-- Enforce the transitions of `OrderStatus`, with five exceptions. Paying an order that the shop
 -- has begun moves its status to its fulfilment status. A part payment places an expired order
 -- again. Reversing a recorded payment, or one of several, makes its order unpaid again. So does
--- a correction that makes it dearer before it ships.
+-- a correction that makes it dearer before it ships. Reversing a refund resumes its order.
 CREATE FUNCTION orders_follow_the_graph() RETURNS trigger
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -21,6 +21,8 @@ BEGIN
         ('shipped', 'delivered'), ('shipped', 'refunded'), ('delivered', 'refunded')
     ) OR (OLD.status = 'confirmed' AND NEW.status = OLD.fulfilment_status)
       OR (OLD.status = 'expired' AND NEW.status = 'confirmed' AND NEW.due_at IS NOT NULL)
+      OR (OLD.status = 'refunded' AND NOT OLD.is_reversed AND OLD.paid > 0
+          AND NEW.status = replace(OLD.fulfilment_status, 'unfulfilled', 'paid'))
       OR (OLD.status IN ('paid', 'processing') AND NEW.status = 'confirmed'
           AND NEW.total > OLD.total AND NEW.corrected_at IS DISTINCT FROM OLD.corrected_at) THEN
         RETURN NEW;

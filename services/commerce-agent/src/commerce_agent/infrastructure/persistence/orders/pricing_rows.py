@@ -108,7 +108,9 @@ def refunds_row(refunds: pricing.Refunds) -> Row:
         | ({"is_exchange": True} if each.is_exchange else {})
         | ({"is_credit": True} if each.is_credit else {})
         | ({"return_id": str(each.return_id)} if each.return_id else {})
-        for each in refunds.done
+        | ({"id": str(each.id)} if each.id else {})
+        | ({"is_undone": True} if each in refunds.undone else {})
+        for each in (*refunds.done, *refunds.undone)
     ]
     row = {"done": done, "asked": refunds.asked, "owed": [asdict(each) for each in refunds.owed]}
     restock: Row = {} if refunds.restock is None else {"restock": refunds.restock}
@@ -116,19 +118,22 @@ def refunds_row(refunds: pricing.Refunds) -> Row:
 
 
 def to_refunds(row: Mapping[str, Any]) -> pricing.Refunds:
-    done = (
-        pricing.Refund(
-            tuple(pricing.Share(**share) for share in each["shares"]),
-            datetime.fromisoformat(each["at"]),
-            each.get("is_exchange", False),
-            each.get("is_credit", False),
-            UUID(each["return_id"]) if "return_id" in each else None,
-        )
-        for each in row.get("done", ())
-    )
+    entries = row.get("done", ())
     return pricing.Refunds(
-        done=tuple(done),
+        done=tuple(_to_refund(each) for each in entries if "is_undone" not in each),
+        undone=tuple(_to_refund(each) for each in entries if "is_undone" in each),
         asked=row.get("asked", {}),
         owed=tuple(pricing.Share(**share) for share in row.get("owed", ())),
         restock=row.get("restock"),
+    )
+
+
+def _to_refund(row: Mapping[str, Any]) -> pricing.Refund:
+    return pricing.Refund(
+        tuple(pricing.Share(**share) for share in row["shares"]),
+        datetime.fromisoformat(row["at"]),
+        row.get("is_exchange", False),
+        row.get("is_credit", False),
+        UUID(row["return_id"]) if "return_id" in row else None,
+        UUID(row["id"]) if "id" in row else None,
     )

@@ -1,5 +1,6 @@
 -- Enforce the transitions of `PaymentStatus`. Money is captured only if a stored payment event says
--- that it was paid.
+-- that it was paid. A refunded payment goes back only if a recorded refund is reversed, or its fee
+-- is borne.
 CREATE FUNCTION payments_follow_the_graph() RETURNS trigger
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -18,6 +19,8 @@ BEGIN
             ('starting', 'open'), ('starting', 'failed'), ('starting', 'expired'),
             ('starting', 'cancelled'), ('open', 'expired'), ('open', 'cancelled'),
             ('paid', 'reversed'), ('partly_refunded', 'reversed'), ('disputed', 'reversed'))
+        OR (NEW.status IN ('paid', 'partly_refunded')
+            AND (NEW.by_hand < OLD.by_hand OR NEW.borne > OLD.borne))
     ) THEN
         refused := 'a payment cannot go from ' || OLD.status || ' to ' || NEW.status;
     ELSIF NEW.captured > OLD.captured AND NOT EXISTS (

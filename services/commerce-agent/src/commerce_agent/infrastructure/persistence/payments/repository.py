@@ -6,12 +6,14 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
+from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, Select, func, insert, select, text, union
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.payments.gateway import TransactionStatus
 from commerce_agent.application.ports.payments.stores import ProviderOperation
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound, ReportedSettlement
+from commerce_agent.domain.entities.payments.payout import Payout
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payments import (
     Balance,
@@ -34,6 +36,8 @@ from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 from shared.persistence.mapping import from_row, to_row
 
+_PAYOUTS = TypeAdapter(tuple[Payout, ...])
+_BY_ORDER = ("moved", "kept_fees", "borne_fees")
 _LOCK_TRANSACTION = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('transaction ' || :tenant || ' ' || :id, 0))"
 )
@@ -125,9 +129,14 @@ class SqlPaymentRepository(TenantStore):
                 "account": account.value,
                 "amount": amount,
                 "currency": posting.amount.currency,
-                "order_id": posting.order_id if account is LedgerAccount.ALLOCATED else None,
+                "order_id": {
+                    LedgerAccount.ALLOCATED: posting.order_id,
+                    LedgerAccount.BORNE: posting.fee_order_id,
+                }.get(account),
                 "actor": posting.actor,
                 "method": payment.method,
+                "refund_method": posting.refund_method,
+                "refund_account": posting.refund_account,
             }
             for posting_id, posting in ((new_id(), posting) for posting in postings)
             for account, amount in (
@@ -227,12 +236,14 @@ def _to_row(payment: Payment) -> Row:
         unconfirmed_id=payment.unconfirmed.provider_id if payment.unconfirmed else "",
         unconfirmed_at=payment.unconfirmed.at if payment.unconfirmed else None,
         paid_ids=list(payment.paid_ids),
-        moved={str(order_id): amount for order_id, amount in payment.moved.items()},
+        **{name: {str(k): n for k, n in getattr(payment, name).items()} for name in _BY_ORDER},
+        payouts=_PAYOUTS.dump_python(payment.payouts, mode="json"),
         paid_currency=balance.currency,
         captured=balance.captured,
         refunded=balance.refunded,
         allocated=balance.allocated,
         unapplied=balance.unapplied,
+        borne=balance.borne,
     )
 
 
@@ -248,6 +259,7 @@ def to_payment(row: Mapping[Any, Any]) -> Payment:
         unconfirmed=row["unconfirmed_at"]
         and ReportedSettlement(row["unconfirmed_id"], row["unconfirmed_at"]),
         paid_ids=tuple(row["paid_ids"]),
-        moved={OrderId(UUID(order_id)): amount for order_id, amount in row["moved"].items()},
+        **{name: {OrderId(UUID(k)): n for k, n in row[name].items()} for name in _BY_ORDER},
+        payouts=_PAYOUTS.validate_python(row["payouts"]),
         balance=from_row(Balance, row, currency=row["paid_currency"]),
     )

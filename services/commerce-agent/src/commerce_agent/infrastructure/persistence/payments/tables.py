@@ -98,6 +98,10 @@ payments = Table(
     Column("refund_order_id", UUID),
     Column("corrects", UUID),
     Column("is_remittance", Boolean, nullable=False, server_default="false"),
+    Column("borne", BigInteger, nullable=False, server_default="0"),
+    Column("kept_fees", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("borne_fees", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("payouts", JSONB, nullable=False, server_default=text("'[]'")),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
@@ -113,12 +117,12 @@ payments = Table(
     CheckConstraint("reference ~ '^[A-Za-z0-9-]{1,50}$'", name="reference"),
     CheckConstraint("amount > 0", name="amount"),
     CheckConstraint(
-        "captured - refunded = allocated + unapplied"
-        " and refunded >= 0 and allocated >= 0 and unapplied >= 0",
+        "captured + borne - refunded = allocated + unapplied"
+        " and borne >= 0 and refunded >= 0 and allocated >= 0 and unapplied >= 0",
         name="balance",
     ),
     CheckConstraint("by_hand between 0 and refunded", name="by_hand"),
-    CheckConstraint("refund_asked between refunded and captured", name="refund_asked"),
+    CheckConstraint("refund_asked between refunded and captured + borne", name="refund_asked"),
     CheckConstraint("(account_id is null) = (recorded_by <> '')", name="source"),
     Index(
         "uq_payments_open",
@@ -178,13 +182,15 @@ ledger_entries = Table(
     Column("order_id", UUID),
     Column("actor", Text, nullable=False, server_default=""),
     Column("method", Text),
+    Column("refund_method", Text),
+    Column("refund_account", Text),
     Column("transaction_at", DateTime(timezone=True), server_default=text("now()")),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("orders", "order_id", name="fk_ledger_entries_order"),
     belongs_to("payments", "payment_id"),
     CheckConstraint(
-        "account in ('captured', 'refunded', 'allocated', 'unapplied')", name="account"
+        "account in ('captured', 'refunded', 'allocated', 'unapplied', 'borne')", name="account"
     ),
     CheckConstraint("amount <> 0", name="amount"),
     Index("ix_ledger_entries_payment", "tenant_id", "payment_id"),
@@ -203,7 +209,9 @@ Debits are positive and credits negative. At commit, ``ledger_adds_up`` checks t
 sums to zero and that each payment's balance matches its entries. An ``allocated`` entry belongs to
 ``order_id``, or without one to its payment's order; ``ledger_pays_orders`` adds it to that order's
 ``paid``. ``method`` is the payment's at the time, since a page can be paid twice in different ways.
-Entries of one transaction share ``transaction_at``. Older entries have neither.
+Entries of one transaction share ``transaction_at``. Older entries have neither. A ``borne`` entry
+names its order in the same way. ``refund_method`` and ``refund_account`` are set for a refund that
+did not leave the way its receipt came.
 """
 
 reconciliations = Table(

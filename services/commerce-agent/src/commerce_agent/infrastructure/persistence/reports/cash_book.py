@@ -42,7 +42,8 @@ _POSTINGS: Final = f"""
         SELECT e.id, e.payment_id, e.amount, e.currency, e.transaction_at, e.account AS side,
                e.created_at AS recorded_at, CAST(e.created_at AT TIME ZONE :zone AS date) AS day,
                k.kind, p.reference, p.order_id, p.paid_at, placed.customer_id,
-               {METHOD} AS method, coalesce(
+               coalesce(e.refund_method, {METHOD}) AS method, coalesce(
+                   e.refund_account,
                    (SELECT name FROM payment_accounts WHERE tenant_id = :tenant
                     AND id = p.account_id), p.paid_into) AS account,
                who.member, coalesce(e.member_id, (
@@ -103,7 +104,7 @@ ENTRIES: Final = text(
            e.member_id, e.payment_id, e.reference, e.customer_id,
            coalesce(CASE e.kind WHEN 'receipt' THEN e.paid_at END, e.recorded_at) AS paid_at,
            (SELECT CASE e.kind WHEN 'receipt' THEN corrects IS NOT NULL
-                               ELSE e.kind = 'reversal' AND {IS_CORRECTED} END
+                               WHEN 'refund' THEN e.total > 0 ELSE {IS_CORRECTED} END
             FROM payments p WHERE tenant_id = :tenant AND id = e.payment_id) AS is_correction,
            (SELECT coalesce(name, phone) FROM customers
             WHERE tenant_id = :tenant AND id = e.customer_id) AS customer,

@@ -119,7 +119,8 @@ END
 $$;
 
 CREATE TRIGGER report_ledger AFTER INSERT ON ledger_entries
-FOR EACH ROW WHEN (NEW.account IN ('allocated', 'unapplied')) EXECUTE FUNCTION report_ledger();
+FOR EACH ROW WHEN (NEW.account IN ('allocated', 'unapplied', 'borne'))
+EXECUTE FUNCTION report_ledger();
 
 CREATE FUNCTION report_return() RETURNS trigger
 LANGUAGE plpgsql AS $$

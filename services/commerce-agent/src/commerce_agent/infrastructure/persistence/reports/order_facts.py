@@ -43,7 +43,7 @@ IS_CORRECTED: Final = """
 
 _MOVES = f"""
     moves AS MATERIALIZED (
-        SELECT o.id, e.currency, -e.amount AS amount,
+        SELECT o.id, e.currency, -e.amount AS amount, e.account = 'borne' AS is_borne,
                CASE WHEN p.is_remittance THEN 'cod' ELSE {METHOD} END AS method,
                -- the cash book dates a posting by this side, which may lie a microsecond apart
                CASE WHEN side.account IN ('captured', 'refunded') THEN side.created_at
@@ -51,6 +51,8 @@ _MOVES = f"""
                CASE WHEN e.account = 'unapplied' OR EXISTS (
                         SELECT FROM sale_entries v WHERE v.tenant_id = :tenant AND v.order_id = o.id
                           AND v.payment_id = p.id AND v.at >= e.created_at) THEN 'unapplied'
+                    -- a borne fee is no money: its two sides cancel out
+                    WHEN 'borne' IN (e.account, side.account) THEN 'reversals'
                     WHEN side.account = 'refunded' THEN 'refunds'
                     WHEN e.amount < 0 THEN 'sales'
                     WHEN side.account = 'unapplied' THEN 'taken_off'
@@ -60,7 +62,8 @@ _MOVES = f"""
         FROM sold o, LATERAL (
             SELECT own.* FROM payments p, LATERAL (
                 SELECT * FROM ledger_entries WHERE tenant_id = :tenant AND payment_id = p.id
-                  AND order_id IS NULL AND account IN ('allocated', 'unapplied') OFFSET 0) own
+                  AND order_id IS NULL AND account IN ('allocated', 'unapplied', 'borne')
+                OFFSET 0) own
             WHERE p.tenant_id = :tenant AND p.order_id = o.id
             UNION ALL
             SELECT * FROM ledger_entries WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0
@@ -180,17 +183,21 @@ passed it to a replacement."""
 
 _KEPT_DEPOSITS = """
     SELECT id, greatest(at, cancelled_at), 'kept_deposits', currency, amount
-    FROM of_cancelled WHERE is_kept
+    FROM of_cancelled WHERE is_kept AND NOT is_borne
+    UNION ALL
+    SELECT id, greatest(at, cancelled_at), f.* FROM of_cancelled, LATERAL (
+        VALUES ('write_offs', 'collection_fee', -amount), ('profit', 'fees_on_deposits', amount)
+    ) f WHERE is_borne
     UNION ALL
     SELECT id, at, 'profit', 'refunds', -amount FROM of_cancelled WHERE NOT is_kept
     UNION ALL
-    SELECT id, cancelled_at, 'profit', 'fees_on_deposits', w.amount FROM (
-        SELECT id, cancelled_at FROM of_cancelled WHERE is_kept GROUP BY 1, 2 HAVING sum(amount) > 0
-    ) kept JOIN sold USING (id), jsonb_to_recordset(write_offs) w (kind text, amount int8)
+    SELECT id, greatest(w.at, cancelled_at), 'profit', 'fees_on_deposits', w.amount
+    FROM (SELECT DISTINCT id, cancelled_at FROM of_cancelled) kept JOIN sold USING (id),
+        jsonb_to_recordset(write_offs) w (kind text, amount int8, at timestamptz)
     WHERE w.kind = 'collection_fee'
 """
 """What an order still holds when it is cancelled. A later refund is a line of its own. A fee that
-was withheld from the deposit is an expense, so it is income too."""
+was withheld from the deposit is an expense, so it is income too, unless the shop bears it."""
 
 ORDER_FIGURES: Final = f"""
     sold AS MATERIALIZED (

@@ -235,7 +235,7 @@ async def refund_return(
     not let agents refund.
     """
     caller.require_right(Right.REFUND)
-    return await returns.refund(tenant, return_id, actor=caller.name, by_hand=body.by_hand)
+    return await returns.refund(tenant, return_id, actor=caller.name, **body.model_dump())
 
 
 async def photo_file(

@@ -4,9 +4,10 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query
 
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.refunds import RefundRequest
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
@@ -14,7 +15,12 @@ from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
-from gateway.interface.schemas.payments import PaymentResponse, ReconciliationResponse, Refund
+from gateway.interface.schemas.payments import (
+    PaymentResponse,
+    ReconciliationResponse,
+    Refund,
+    RefundReversal,
+)
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
@@ -59,6 +65,8 @@ async def refund_order(
         reason=body.reason,
         by_hand=body.by_hand,
         restock=body.restock,
+        method=body.method,
+        paid_from=body.paid_from,
     )
     return PaymentResponse.of(await payments.refund_order(tenant, order_id, request))
 
@@ -128,8 +136,32 @@ async def refund_payment(
         by_hand=body.by_hand,
         items=body.chosen_items(),
         restock=body.restock,
+        method=body.method,
+        paid_from=body.paid_from,
     )
     return PaymentResponse.of(refunded)
+
+
+@router.post("/payments/{payment_id}/refunds/{refund_id}/reverse", responses=errors(409))
+async def reverse_refund(
+    payment_id: PaymentId,
+    refund_id: RefundId,
+    body: RefundReversal,
+    tenant: Writer,
+    payments: Service[ManualPaymentService],
+    caller: CurrentCaller,
+) -> PaymentResponse:
+    """Reverse one of a payment's `recorded_refunds`, with a new entry of today.
+
+    The money, the order, its stock and its return are as before the refund. The customer is not
+    told. Returns 409 `cannot_reverse_refund` with the cause if that is no longer possible, and 403
+    `right_missing` to an agent if the shop does not let agents refund.
+    """
+    caller.require_right(Right.REFUND)
+    payment = await payments.reverse_refund(
+        tenant, payment_id, refund_id, reason=body.reason, actor=caller.name
+    )
+    return PaymentResponse.of(payment)
 
 
 @router.post("/payments/{payment_id}/check", responses=errors(409, 503))

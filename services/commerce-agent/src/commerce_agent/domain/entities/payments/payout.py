@@ -1,0 +1,52 @@
+"""A refund that staff paid themselves, with all that its reversal needs to know."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from commerce_agent.domain.value_objects.ids import OrderId, RefundId, ReturnId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from shared.kernel.errors import Conflict, NotFound
+
+
+class RefundNotFound(NotFound):
+    code = "refund_not_found"
+    message = "This payment has no such recorded refund."
+
+
+class CannotReverseRefund(Conflict):
+    code = "cannot_reverse_refund"
+    message = "This refund is already reversed."
+
+
+@dataclass(frozen=True, slots=True)
+class PayoutPart:
+    """The money that a payout took from one order, and that order's status before."""
+
+    order_id: OrderId
+    amount: int
+    status: OrderStatus
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Payout:
+    """One receipt's part of a refund. The parts of one refund have the same ``id``."""
+
+    id: RefundId
+    amount: int
+    at: datetime
+    actor: str
+    method: ManualMethod | None = None
+    """``None`` if the money left the way that its receipt came."""
+    paid_from: str | None = None
+    parts: tuple[PayoutPart, ...] = ()
+    """The rest of ``amount`` was unapplied money."""
+    return_id: ReturnId | None = None
+    is_with_provider: bool = False
+    """A provider paid another part of the same refund."""
+    reversed_at: datetime | None = None
+    reversed_by: str = ""
+
+    @property
+    def can_reverse(self) -> bool:
+        return self.reversed_at is None and not self.is_with_provider
