@@ -29,6 +29,7 @@ ACTIONS: Final = {
     "payment.reversed": N_("%(actor)s reversed a payment of %(amount)s for order %(name)s."),
     "refund.requested": N_("%(actor)s requested a refund of %(amount)s for order %(name)s."),
     "refund.recorded": N_("%(actor)s recorded a refund of %(amount)s for order %(name)s."),
+    "refund.reversed": N_("%(actor)s reversed a refund of %(amount)s for order %(name)s."),
     "refund.completed": N_("The provider refunded %(amount)s for order %(name)s."),
     "refund.dropped": N_("The requested refund of %(amount)s for order %(name)s was not made."),
     "expense.recorded": N_("%(actor)s recorded an expense of %(amount)s."),

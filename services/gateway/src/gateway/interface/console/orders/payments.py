@@ -10,13 +10,20 @@ from commerce_agent.application.ports.payments.gateway import AccountRefused, Pr
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.application.services.payments.escalations import OPENED_BY, issue_of
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
+from commerce_agent.application.services.payments.refund_reversal import find_payout
 from commerce_agent.domain.entities.payment import BadRefund, Payment
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, TicketId
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId, TicketId
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
+from commerce_agent.domain.value_objects.text import BadText
+from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.cash_book import cash_book_values
-from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.orders.pages import without_hidden_chat
+from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.formatting.values import money
@@ -29,10 +36,29 @@ router = console_router("/console/payments", Scope.ORDERS_READ)
 _PAGE_SIZE: Final = 25
 
 
-class RefundForm(FormModel):
+class RefundWayForm(FormModel):
+    """The fields of ``_refund_method.html``."""
+
+    by_hand: bool = False
+    way: str = Field(default="", max_length=limits.NAME)
+    """A method, or the bank account of a transfer. Empty for the way that the payment came."""
+
+    @property
+    def method(self) -> ManualMethod | None:
+        return next((each for each in ManualMethod if each == self.way), None)
+
+    @property
+    def paid_from(self) -> str | None:
+        return None if self.method else self.way or None
+
+
+class RefundReversalForm(FormModel):
+    reason: str = Field(max_length=limits.REASON)
+
+
+class RefundForm(RefundWayForm):
     amount: str = Field(max_length=limits.AMOUNT)
     reason: str = Field(default="", max_length=limits.REASON)
-    by_hand: bool = False
     restock: bool | None = None
     order: OrderId | None = None
     refunded: int | None = None
@@ -117,7 +143,7 @@ async def refund_dialog(
     _require_refund(view)
     payment = await view.payment_queries.get(view.tenant_id, payment_id)
     balance, order_id = payment.balance, order or next(iter(payment.applied), payment.order_id)
-    left = balance.unapplied + payment.applied.get(order_id, 0)
+    left = balance.unapplied + payment.gross_applied.get(order_id, 0)
     return view.fragment(
         "console/payments/refund.html",
         payment=payment,
@@ -125,6 +151,7 @@ async def refund_dialog(
         amount=payment.refund_due or Money(balance.unapplied or left, balance.currency),
         left=left,
         by_hand=by_hand,
+        accounts=await account_names(view),
     )
 
 
@@ -146,6 +173,8 @@ async def refund(
             expected_refunded=form.refunded,
             restock=form.restock,
             order_id=form.order,
+            method=form.method,
+            paid_from=form.paid_from,
         )
     except BadRefund as error:
         left = money(Money(int(str(error.data["left"])), balance.currency))
@@ -157,6 +186,38 @@ async def refund(
     if payment.refund_due is not None:
         return done(_("The payment provider is processing the refund."))
     return done(_("%(amount)s is refunded.", amount=money(amount)))
+
+
+@router.get("/{payment_id:uuid}/refunds/{refund_id:uuid}/reverse")
+async def reverse_refund_dialog(
+    view: CurrentView,
+    payment_id: PaymentId,
+    refund_id: RefundId,
+    payments: Service[SqlPaymentQueries],
+) -> Response:
+    _require_refund(view)
+    payment = await payments.get(view.tenant_id, payment_id)
+    return view.fragment(
+        "console/payments/reverse_refund.html",
+        payment=payment,
+        payout=find_payout(payment, refund_id),
+    )
+
+
+@router.post("/{payment_id:uuid}/refunds/{refund_id:uuid}/reverse")
+async def reverse_refund(
+    view: CurrentView,
+    payment_id: PaymentId,
+    refund_id: RefundId,
+    form: Annotated[RefundReversalForm, Form()],
+    payments: Service[ManualPaymentService],
+) -> Response:
+    _require_refund(view)
+    with errors_on("reason", BadText):
+        await payments.reverse_refund(
+            view.tenant_id, payment_id, refund_id, reason=form.reason, actor=view.caller.name
+        )
+    return done(_("The refund is reversed."))
 
 
 @router.post("/{payment_id:uuid}/check")

@@ -15,7 +15,9 @@ from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, FormModel, done
+from gateway.interface.console.forms import FieldError, done
+from gateway.interface.console.orders.payments import RefundWayForm
+from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
@@ -24,14 +26,13 @@ from shared.kernel import limits
 router = console_router("/console/payments/{payment_id:uuid}/refund-items", Scope.ORDERS_WRITE)
 
 
-class RefundItemsForm(FormModel):
+class RefundItemsForm(RefundWayForm):
     order: OrderId | None = None
     line: list[UUID] = Field(default=[], max_length=MAX_LINES)
     units: list[Annotated[int, Field(ge=0, le=MAX_QUANTITY)]] = []
     shipping: bool = False
     fees: bool = False
     reason: str = Field(default="", max_length=limits.REASON)
-    by_hand: bool = False
     restock: bool | None = None
     refunded: int | None = None
     """The refunded total when the form was drawn, so that a double tap refunds once."""
@@ -52,10 +53,11 @@ async def refund_items_dialog(
         "console/pricing/refund_items.html",
         payment=payment,
         order=order,
-        left=refundable(order, order.paid),
+        left=refundable(order, order.gross_paid),
         shares=[],
         parts={},
         left_over=0,
+        accounts=await account_names(view),
     )
 
 
@@ -64,10 +66,10 @@ async def preview(
     view: CurrentView, payment_id: PaymentId, form: Annotated[RefundItemsForm, Form()]
 ) -> Response:
     payment, order = await _load(view, payment_id, form.order)
-    shares = quote_refund(order, form.items(), left=order.paid)
+    shares = quote_refund(order, form.items(), left=order.gross_paid)
     amount = sum(each.amount for each in shares)
     receipts = await view.payment_queries.list(view.tenant_id, order_id=order.id)
-    paying = [each for each in receipts.data if order.id in each.applied]
+    paying = [each for each in receipts.data if order.id in each.gross_applied]
     units_left = sum(each.quantity for each in order.refunds.remaining(order.lines))
     ends = sum(each.units for each in shares) == units_left
     return view.fragment(
@@ -75,7 +77,9 @@ async def preview(
         order=order,
         shares=shares,
         parts=split_refund(order, paying, amount, first=payment),
-        left_over=order.paid - amount if ends and not order.fulfilment_status.is_dispatched else 0,
+        left_over=order.gross_paid - amount
+        if ends and not order.fulfilment_status.is_dispatched
+        else 0,
     )
 
 
@@ -95,6 +99,8 @@ async def refund_items(
             expected_refunded=form.refunded,
             restock=form.restock,
             order_id=form.order,
+            method=form.method,
+            paid_from=form.paid_from,
         )
     except (ProviderRefused, AccountRefused) as error:
         message = _("The payment provider cannot refund this. Send the money yourself instead.")

@@ -18,6 +18,8 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.orders.pages import receipts_of
+from gateway.interface.console.orders.payments import RefundWayForm
+from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
@@ -206,8 +208,9 @@ async def refund_dialog(
     view.caller.require_right(Right.REFUND)
     values = await _load(view, return_id)
     order, shares = values["order"], await returns.refund_shares(view.tenant_id, return_id)
-    paying = [each for each in await receipts_of(view, order.id) if order.id in each.applied]
+    paying = [each for each in await receipts_of(view, order.id) if order.id in each.gross_applied]
     parts = split_refund(order, paying, sum(each.amount for each in shares))
+    values["accounts"] = await account_names(view)
     return view.fragment("console/returns/refund.html", shares=shares, parts=parts, **values)
 
 
@@ -216,10 +219,17 @@ async def refund(
     view: CurrentView,
     return_id: ReturnId,
     returns: Service[ReturnService],
-    by_hand: Annotated[bool, Form()] = False,
+    form: Annotated[RefundWayForm, Form()],
 ) -> Response:
     view.caller.require_right(Right.REFUND)
-    await returns.refund(view.tenant_id, return_id, actor=view.caller.name, by_hand=by_hand)
+    await returns.refund(
+        view.tenant_id,
+        return_id,
+        actor=view.caller.name,
+        by_hand=form.by_hand,
+        method=form.method,
+        paid_from=form.paid_from,
+    )
     return done(_("The return is completed."))
 
 
