@@ -10,6 +10,7 @@ from types import UnionType
 from typing import Any, Final, Generic, TypeVar
 
 from commerce_agent.application import tasks
+from commerce_agent.application.services import expenses
 from commerce_agent.application.services.conversations.order_follow_up import update_chat_states
 from commerce_agent.application.services.customers.customer_service import recount_orders
 from commerce_agent.application.services.follow_ups import planning
@@ -35,12 +36,15 @@ from commerce_agent.domain.events.order_events import (
     OrderReversed,
     OrderShipped,
     OrderTrackingSet,
+    OrderWrittenOff,
 )
 from commerce_agent.domain.events.payment_events import (
     PaymentReceived,
     PaymentRefunded,
     PaymentRefundReversed,
+    PaymentReversed,
 )
+from commerce_agent.domain.events.shipment_events import ShipmentChanged
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Task
 
@@ -97,6 +101,11 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     }),
     "courier bookings": Batch({
         OrderEvent | PaymentRefunded | PaymentRefundReversed: review_bookings,
+    }),
+    "expenses": ForEach({
+        ShipmentChanged: expenses.book_courier_charge,
+        OrderWrittenOff | OrderReopened | PaymentReversed: expenses.offset_collection_fee,
+        PaymentReceived | PaymentReversed: expenses.book_provider_fee,
     }),
     "notifications": Enqueue({
         OrderPaid: tasks.paid_notification,

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.services.payments.receipts import BadReceipt, ReceiptDetails
+from commerce_agent.application.services.payments.receipts import BadReceipt, find_account
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.expense import (
     BadExpense,
@@ -59,7 +59,7 @@ class ExpenseService:
             raise BadExpense("The amount is zero or too large.", field="amount")
         if paid_from and method is ManualMethod.CASH:
             raise BadExpense("Cash is not paid from a bank account.", field="paid_from")
-        details = ReceiptDetails(method=method, actor=actor, note=note, paid_into=paid_from)
+        note = optional_line(note, field="note", longest=limits.PAYMENT_NOTE)
         expense_id = expense_id or new_id()
         async with self.uow(tenant_id) as uow:
             if amount.currency != (currency := (await uow.tenants.get(tenant_id)).currency):
@@ -68,9 +68,9 @@ class ExpenseService:
             if order_id and (await uow.orders.get(order_id)).is_test:
                 raise BadExpense("A test order has no expenses.", field="order_id")
             try:
-                details = await details.checked(uow)
+                account = await find_account(uow, method, paid_from, field="paid_from")
             except BadReceipt as error:
-                raise BadExpense(error.detail, **error.data | {"field": "paid_from"}) from error
+                raise BadExpense(error.detail, **error.data) from error
             expense = Expense(
                 id=expense_id,
                 source=ExpenseSource.MANUAL,
@@ -79,8 +79,8 @@ class ExpenseService:
                 amount=amount.amount,
                 currency=currency,
                 method=method.value,
-                account=details.paid_into or "",
-                note=details.note,
+                account=account,
+                note=note,
                 order_id=order_id,
                 actor=actor,
                 created_at=await uow.now(),
@@ -119,7 +119,9 @@ async def book_courier_charge(uow: UnitOfWork, event: ShipmentChanged) -> None:
         await offset_collection_fee(uow, event)
 
 
-async def offset_collection_fee(uow: UnitOfWork, event: OrderEvent | ShipmentChanged) -> None:
+async def offset_collection_fee(
+    uow: UnitOfWork, event: OrderEvent | ShipmentChanged | PaymentReversed
+) -> None:
     """Count once what a COD booking's charge and the fee withheld on its order have in common.
 
     The trigger ``record_collection_fees`` books the fee itself.

@@ -372,6 +372,7 @@ class Payment(Aggregate):
         method: str,
         at: datetime,
         customer_fee: int = 0,
+        provider_fee: int | None = None,
         order_id: OrderId | None = None,
     ) -> None:
         """Add a capture to the balance; ``applied`` means that it pays ``order_id``, or its own.
@@ -397,6 +398,7 @@ class Payment(Aggregate):
                 currency=money.currency,
                 applied=applied,
                 is_correction=self.corrects is not None,
+                provider_fee=provider_fee,
             )
         )
 

@@ -47,6 +47,8 @@ class PaymentReceived(PaymentEvent):
     applied: bool
     is_correction: bool = False
     """The money is not new: a reversed payment had it with other details."""
+    provider_fee: int | None = None
+    """The part of the amount that the provider keeps, if it said so."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -97,13 +97,14 @@ class PaymentOutcome:
             issue = issue or PaymentIssue.REFUNDED_ELSEWHERE
         if issue is None and self.order.status is OrderStatus.EXPIRED:
             issue = await self._revive()
-        fee = self.answer.customer_fee
+        fee, kept = self.answer.customer_fee, self.answer.provider_fee
         self.payment.receive(
             money,
             paid_id=self.answer.provider_id,
             applied=issue is None,
             method=self.answer.method,
             customer_fee=fee.amount if fee else 0,
+            provider_fee=kept.amount if kept else None,
             at=self.at,
         )
         if issue is None:

@@ -23,6 +23,7 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.optimistic_lock import VersionConflict, expect_version
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
+from commerce_agent.domain.value_objects.pricing import Percent
 from commerce_agent.domain.value_objects.text import require_secret
 from shared.kernel.clock import Clock
 from shared.kernel.errors import DomainError
@@ -89,6 +90,8 @@ class PaymentAccountService:
         is_default: bool | None = None,
         simulated_only: bool = False,
         uses_invoices: bool = True,
+        fee: int = 0,
+        fee_percent: float = 0,
     ) -> PaymentAccount:
         """Connect a payment account.
 
@@ -118,6 +121,7 @@ class PaymentAccountService:
                 at=self.now(),
             )
             account.uses_invoices = uses_invoices and provider is PaymentProvider.XENDIT
+            account.fee, account.fee_basis_points = fee, Percent.parse(fee_percent).basis_points
             others = [each for each in await uow.payment_accounts.all() if not each.is_for_tests]
             if provider is PaymentProvider.SANDBOX and not simulated_only:
                 others = [other for other in others if not other.simulated_only]
@@ -195,6 +199,8 @@ class PaymentAccountService:
         simulated_only: bool | None = None,
         expected_version: int | None = None,
         uses_invoices: bool | None = None,
+        fee: int | None = None,
+        fee_percent: float | None = None,
     ) -> PaymentAccount:
         """Update an account.
 
@@ -226,6 +232,8 @@ class PaymentAccountService:
                 is_default=False if is_default is False else None,
                 simulated_only=False if is_default and simulated_only is None else simulated_only,
                 uses_invoices=uses_invoices,
+                fee=fee,
+                fee_rate=None if fee_percent is None else Percent.parse(fee_percent),
             )
             if is_default:
                 await self._make_default(uow, account)

@@ -6,6 +6,7 @@ from datetime import datetime
 from commerce_agent.domain.events.payment_events import PaymentAccountAdded, PaymentAccountUpdated
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
+from commerce_agent.domain.value_objects.pricing import Percent
 from commerce_agent.domain.value_objects.text import line
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
@@ -65,6 +66,9 @@ class PaymentAccount(Aggregate):
     version: int = 1
     uses_invoices: bool = False
     """A Xendit account whose payment links are legacy invoices instead of payment sessions."""
+    fee: int = 0
+    """The provider's fee for each payment, in minor units, besides `fee_basis_points` of it."""
+    fee_basis_points: int = 0
 
     @classmethod
     def create(
@@ -116,6 +120,14 @@ class PaymentAccount(Aggregate):
             self.provider is PaymentProvider.SANDBOX and self.simulated_only and not self.is_default
         )
 
+    @property
+    def fee_rate(self) -> Percent:
+        return Percent(self.fee_basis_points)
+
+    def fee_for(self, amount: int) -> int:
+        """Return what the provider keeps of a payment, by the rate that the shop entered."""
+        return self.fee + self.fee_rate.of(amount)
+
     def update(
         self,
         *,
@@ -127,6 +139,8 @@ class PaymentAccount(Aggregate):
         is_default: bool | None = None,
         simulated_only: bool | None = None,
         uses_invoices: bool | None = None,
+        fee: int | None = None,
+        fee_rate: Percent | None = None,
     ) -> None:
         """Update the given fields, skipping ``None``. Deactivation also clears ``is_default``.
 
@@ -147,6 +161,8 @@ class PaymentAccount(Aggregate):
             "is_default": is_default if will_be_active else False,
             "simulated_only": simulated_only,
             "uses_invoices": uses_invoices if self.provider is PaymentProvider.XENDIT else None,
+            "fee": fee,
+            "fee_basis_points": None if fee_rate is None else fee_rate.basis_points,
         }
         changes = {
             field: value

@@ -34,6 +34,8 @@ payment_accounts = Table(
     Column("is_default", Boolean, nullable=False, server_default=text("false")),
     Column("uses_invoices", Boolean, nullable=False, server_default=text("false")),
     Column("simulated_only", Boolean, nullable=False, server_default=text("false")),
+    Column("fee", BigInteger, nullable=False, server_default="0"),
+    Column("fee_basis_points", Integer, nullable=False, server_default="0"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
@@ -181,6 +183,7 @@ ledger_entries = Table(
     Column("currency", Text, nullable=False),
     Column("order_id", UUID),
     Column("actor", Text, nullable=False, server_default=""),
+    Column("member_id", UUID),  # set by the trigger record_member
     Column("method", Text),
     Column("refund_method", Text),
     Column("refund_account", Text),

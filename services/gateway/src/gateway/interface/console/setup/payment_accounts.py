@@ -8,11 +8,17 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
+)
 from commerce_agent.domain.entities.payments.account import BadPaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
+from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, FormModel, done
+from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.pricing.fields import parse_percent
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import errors_by_field, moved_to
 from gateway.interface.console.view import CurrentView
@@ -33,6 +39,11 @@ class KeysForm(FormModel):
 class AccountForm(KeysForm):
     provider: Literal["midtrans", "xendit"]
     is_production: bool = True
+
+
+class FeeForm(FormModel):
+    percent: str = Field(default="", max_length=limits.AMOUNT)
+    fee: str = Field(default="", max_length=limits.AMOUNT)
 
 
 @router.get("")
@@ -80,6 +91,21 @@ async def replace_keys(
 async def keys_dialog(view: CurrentView, account_id: PaymentAccountId) -> Response:
     account = await view.payment_accounts.get(view.tenant_id, account_id)
     return view.fragment("console/setup/payment_keys.html", account=account)
+
+
+@router.post("/{account_id}/fee")
+async def set_fee(
+    view: CurrentView,
+    account_id: PaymentAccountId,
+    form: Annotated[FeeForm, Form()],
+    accounts: Service[PaymentAccountService],
+) -> Response:
+    fee = parse_money("fee", form.fee or "0", view.shop.currency).amount
+    if fee > MAX_AMOUNT:
+        raise FieldError("fee", _("Enter an amount, such as 25.000."))
+    percent = parse_percent("percent", form.percent).number
+    await accounts.update(view.tenant_id, account_id, fee=fee, fee_percent=percent)
+    return done(_("The fee is booked with each new payment."))
 
 
 @router.post("/{account_id}/test")

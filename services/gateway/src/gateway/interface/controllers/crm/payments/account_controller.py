@@ -12,6 +12,7 @@ from commerce_agent.application.services.payments.payment_account_service import
 from commerce_agent.domain.entities.payments.account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
+from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
 from gateway.application.public_urls import PublicAddresses
 from gateway.crm.dependencies import AddedCaller, CallerTenant, Service
 from gateway.domain.entities.api_key import Scope
@@ -42,6 +43,13 @@ _INVOICES = (
     "Xendit only: payment links are legacy invoices instead of payment sessions. Open payments "
     "are not affected by a change."
 )
+_FEE = (
+    "The provider keeps `fee`, in minor units, plus `fee_percent` of each payment. This is booked "
+    "as an expense, unless the provider reports its fee."
+)
+
+Fee = Annotated[int, Field(strict=True, ge=0, le=MAX_AMOUNT, description=_FEE)]
+FeePercent = Annotated[float, Field(strict=True, ge=0, le=100, examples=[0.7])]
 
 
 class PaymentAccountCreate(RequestBody):
@@ -58,6 +66,8 @@ class PaymentAccountCreate(RequestBody):
     )
     simulated_only: bool = Field(default=False, description=_SIMULATED)
     uses_invoices: bool = Field(default=True, description=_INVOICES)
+    fee: Fee = 0
+    fee_percent: FeePercent = 0
 
 
 class PaymentAccountUpdate(RequestBody):
@@ -74,6 +84,8 @@ class PaymentAccountUpdate(RequestBody):
         default=None, description=f"{_SIMULATED} If left out, `is_default: true` turns it off."
     )
     uses_invoices: bool | None = Field(default=None, description=_INVOICES)
+    fee: Fee | None = None
+    fee_percent: FeePercent | None = None
 
 
 class PaymentAccountResponse(ResponseBody):
@@ -88,6 +100,8 @@ class PaymentAccountResponse(ResponseBody):
     webhook_url: str = Field(description="Where the provider sends its notifications.")
     simulated_only: bool = Field(default=False, description=_SIMULATED)
     uses_invoices: bool = Field(default=False, description=_INVOICES)
+    fee: Fee = 0
+    fee_percent: FeePercent = 0
 
     @classmethod
     def of(cls, account: PaymentAccount, webhook_url: str) -> "PaymentAccountResponse":
@@ -96,6 +110,7 @@ class PaymentAccountResponse(ResponseBody):
             account,
             has_webhook_secret=account.webhook_secret_ciphertext is not None,
             webhook_url=webhook_url,
+            fee_percent=account.fee_rate.number,
         )
 
 
