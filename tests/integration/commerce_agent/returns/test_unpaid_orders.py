@@ -91,12 +91,16 @@ async def test_only_what_exceeds_the_debt_is_refunded(boutique, shop):
     assert (await refunded(shop), await unsolved(shop)) == (299_000, [])
 
 
-async def test_a_courier_still_remits_all_that_it_collected(boutique, shop):
+@pytest.mark.parametrize("is_completed", [False, True])
+async def test_a_courier_still_remits_all_that_it_collected(boutique, shop, is_completed):
     order = await by_cod(boutique, {"M": 1})
     received = await boutique.received(order, boutique.item("M"))
     assert await standing(shop, order) == ("confirmed", SHIPPING + COD_FEE)
+    if is_completed:
+        await boutique.do("refund", received)
 
-    await transfer(shop, order, order.total.amount - COD_FEE, fee=idr(COD_FEE))
+    await transfer(shop, order, order.total.amount - 15_360, fee=idr(15_360))
+    assert await unsolved(shop) == [str(received.id)]
     done = await boutique.do("refund", received)
 
     assert (done.amounts, await refunded(shop)) == (ReturnAmounts(credit=DRESS), DRESS)

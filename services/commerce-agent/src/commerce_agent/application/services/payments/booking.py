@@ -18,6 +18,7 @@ from commerce_agent.application.services.payments.receipts import (
     ReceiptDetails,
     enter_receipt,
 )
+from commerce_agent.application.services.returns.full_payments import undo_paid_credits
 from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -26,7 +27,6 @@ from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.orders.return_credits import drop_credits, full_debt
 from commerce_agent.domain.services.payments.receipt_shares import (
     BadFee,
     ReceiptShare,
@@ -92,7 +92,9 @@ async def book_receipts(
         paid_into=options.get("paid_into"),
     ).checked(uow)
     if not options.get("as_unapplied"):
-        await _drop_overpaid_credits(uow, claims, amount, options.get("fee"))
+        fee, takes_surplus = options.get("fee"), options.get("allow_overpayment", False)
+        money = amount.amount + (fee.amount if fee else 0)
+        await undo_paid_credits(uow, claims, money, reopens=not takes_surplus, actor=actor, at=at)
     shares = _shares(claims, amount, options)
     unapplied = amount.amount - sum(each.money for each in shares)
     firsts: dict[CustomerId, Order] = {}
@@ -121,26 +123,6 @@ async def book_receipts(
     if unapplied:
         await _report_unapplied(uow, orders[0], payments[0])
     return payments
-
-
-async def _drop_overpaid_credits(
-    uow: UnitOfWork, claims: Sequence[tuple[Order, Money | None]], amount: Money, fee: Money | None
-) -> None:
-    """Let money pay the units of open returns too, if it is enough. These are then refunded.
-
-    A courier remits what it collected before the units came back.
-    """
-    returns = {
-        order.id: await uow.returns.of_order(order.id)
-        for order, _ in claims
-        if order.refunds.amount_credited
-    }
-    full = {order.id: full_debt(order, returns.get(order.id, ())) for order, _ in claims}
-    needed = sum(claim.amount if claim else full[order.id] for order, claim in claims)
-    is_enough = amount.amount + (fee.amount if fee else 0) >= needed
-    for order, claim in claims:
-        if claim.amount >= full[order.id] if claim else is_enough:
-            drop_credits(order, returns.get(order.id, ()))
 
 
 def _shares(

@@ -327,7 +327,7 @@ class PaymentService:
             for payment in attempts:
                 if payment.status.is_open:
                     return payment, payment.is_issued and at < payment.closes_at
-            if order.status is not OrderStatus.CONFIRMED or order.total.amount == 0:
+            if order.status is not OrderStatus.CONFIRMED or not order.outstanding.amount:
                 raise NothingToPay(status=order.status.value)
             if account is None:
                 raise NoPaymentAccount

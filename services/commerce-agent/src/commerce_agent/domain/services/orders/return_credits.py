@@ -57,13 +57,6 @@ def renew_credits(order: Order, returns: Collection[Return], *, at: datetime) ->
             book_credit(order, each, at=at)
 
 
-def full_debt(order: Order, returns: Collection[Return]) -> int:
-    """Return what would be outstanding without the provisional credits."""
-    copy = replace(order)
-    drop_credits(copy, returns)
-    return copy.outstanding.amount
-
-
 def before_credit(order: Order, order_return: Return) -> Order:
     """Return a copy on which the return's units can be priced: its credit counts as paid."""
     if (credit := credit_of(order, order_return)) is None:

@@ -77,7 +77,7 @@ async def waive(
         await manual_payments.waive(
             view.tenant_id, order_id, reason=form.reason, actor=view.caller.name
         )
-    return done(_("The rest is waived, and the order is paid."))
+    return done(_("The rest is waived."))
 
 
 @router.get("/orders/{order_id:uuid}/reverse-payment")
