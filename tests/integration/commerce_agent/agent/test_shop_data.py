@@ -113,6 +113,20 @@ async def test_only_public_or_stated_vouchers_are_offered_and_applied(chat):
     assert shop_data(chat)["vouchers"][0].endswith("takes Rp5.000 off the basket")
 
 
+@pytest.mark.parametrize("limit", ["max_uses", "max_uses_per_customer"])
+async def test_a_voucher_without_a_use_left_is_not_offered(chat, limit):
+    await add_voucher(chat, "UMUM", public=True, **{limit: 2})
+    await add_voucher(chat, "SEKALI", public=True, **{limit: 1})
+    await chat.say("2 es kopi", asks(SEARCH), asks(ADD), OK)
+    use = "UPDATE orders SET voucher_id = (SELECT id FROM vouchers WHERE code = $1)"
+
+    for used, offered in (("UMUM", ["SEKALI", "UMUM"]), ("SEKALI", ["UMUM"])):
+        await chat.chat_env.db.execute(use, used)
+        await chat.say("ada promo?", OK)
+        assert [each.partition(":")[0] for each in shop_data(chat)["vouchers"]] == offered
+    await chat.chat_env.db.execute(use, None)
+
+
 async def test_the_named_variant_stays_in_view_and_a_deposit_is_computed(chat):
     await add_clothes(uow(chat), chat.chat_env.tenant, DRESS, UNIFORM)
     searches = (("search_products", {"query": name}) for name in (DRESS, UNIFORM))
