@@ -3,9 +3,15 @@
 import re
 from uuid import UUID
 
+import pytest
+from playwright.async_api import expect
+
 from tests.support import rows
+from tests.support.browser import open_browser
+from tests.support.console import PHONE, page_problems
 from tests.support.gateway.app import a_member
 from tests.support.gateway.console import HOSTILE, console_member, opened_dialogs, text_of
+from tests.support.gateway.served import served
 
 LINK = re.compile(
     r'(?:href|hx-get)="(/console/(?:orders|customers|returns|tickets|payments|packing)[^"#]*)"'
@@ -26,6 +32,26 @@ async def test_the_page_leads_from_a_wish_to_cancel_to_the_refund(http, clothes,
 
     assert "asks to cancel" not in (await text_of(http, url, owner)).lower()
     assert await clothes.open_tickets() == []
+
+
+@pytest.mark.browser
+async def test_a_rare_action_is_in_the_menu_on_a_phone(gateway_db, clothes, owner):
+    order = await clothes.placed(method="cod")
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(viewport=PHONE, locale="en")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        await page.goto(f"{url}/console/orders/{order['id']}")
+        await expect(page.locator(".next-step .primary")).to_have_text("Start preparing")
+
+        await page.get_by_role("button", name="More actions").click()
+        assert await page_problems(page) == []
+        await page.get_by_role("button", name="Cancel the order").click()
+        await page.locator("#modal").get_by_role("button", name="Cancel the order").click()
+
+        await expect(page.locator(".next-step .badge")).to_have_text("Cancelled")
+        await context.close()
 
 
 async def test_nothing_holds_the_id_of_a_hidden_chat(http, clothes, gateway_db, shop, owner):
