@@ -8,9 +8,10 @@ import pytest
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.application.services.payments.corrections import CannotCorrect, SeveralPayments
-from commerce_agent.application.services.payments.manual_payments import CannotApply, CannotWaive
+from commerce_agent.application.services.payments.manual_payments import CannotApply
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from commerce_agent.domain.services.orders.guards import CannotWaive
 from commerce_agent.domain.services.payments.receipt_shares import (
     AmountTooHigh,
     AmountTooLow,

@@ -38,6 +38,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.orders.guards import require_waivable
 from commerce_agent.domain.services.payments.receipt_shares import (
     require_currency,
     require_within_due,
@@ -49,11 +50,6 @@ from shared.kernel import limits
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-
-
-class CannotWaive(Conflict):
-    code = "cannot_waive"
-    message = "Only a part-paid or sent order can be waived. Give a discount or cancel instead."
 
 
 class CannotApply(Conflict):
@@ -162,10 +158,7 @@ class ManualPaymentService:
         async with self.uow(tenant_id) as uow:
             order, at = await uow.orders.get(order_id), await uow.now()
             require_payable(order)
-            if not (order.is_part_paid or order.fulfilment_status.is_dispatched):
-                raise CannotWaive
-            if order.proof_at is not None:
-                raise CannotWaive("A payment proof is waiting. Approve or reject it first.")
+            require_waivable(order)
             if rest := order.outstanding.amount:
                 order.write_off(rest, WriteOffKind.WAIVED, reason=reason, actor=actor, at=at)
             await end_if_settled(uow, order, actor=actor, at=at, by_credit=not order.paid)

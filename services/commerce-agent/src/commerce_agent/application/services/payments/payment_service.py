@@ -37,9 +37,9 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
 from commerce_agent.domain.entities.payments.account import PaymentAccount
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.orders.guards import can_ask_payment
 from commerce_agent.domain.services.payments.deadlines import payment_deadline
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import (
     ManualMethod,
     PaymentMethod,
@@ -327,7 +327,7 @@ class PaymentService:
             for payment in attempts:
                 if payment.status.is_open:
                     return payment, payment.is_issued and at < payment.closes_at
-            if order.status is not OrderStatus.CONFIRMED or not order.outstanding.amount:
+            if not can_ask_payment(order):
                 raise NothingToPay(status=order.status.value)
             if account is None:
                 raise NoPaymentAccount

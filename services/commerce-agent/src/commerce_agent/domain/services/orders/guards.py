@@ -25,6 +25,11 @@ class CannotWaive(Conflict):
     message = "Only a part-paid or sent order can be waived. Give a discount or cancel instead."
 
 
+def can_ask_payment(order: Order) -> bool:
+    """Check that a payment link or instructions would have an amount to ask for."""
+    return order.awaits_payment and order.outstanding.amount > 0
+
+
 def require_rest_due(order: Order) -> None:
     """Raise `CannotRequestRest` unless the customer can be asked for the rest."""
     if not order.is_on_credit or order.called_off is not None:

@@ -107,7 +107,7 @@ def _usual(order: Order, stage: Stage) -> Iterator[Action]:
     yield from _decisions(order)
     if order.waiting_request is None:
         for each in _STEPS.get(stage, ()):
-            yield _collection(order, stage) if each is None else each
+            yield from _collection(order, stage) if each is None else (each,)
 
 
 def _decisions(order: Order) -> Iterator[Action]:
@@ -127,11 +127,12 @@ def _ending(order: Order) -> Action:
     return Action.TAKE_BACK if order.fulfilment_status.is_dispatched else Action.CANCEL
 
 
-def _collection(order: Order, stage: Stage) -> Action:
-    """Return how the rest of the money normally comes: with the goods, or apart from them."""
-    is_at_counter = order.is_pick_up and order.is_in_shop
-    is_cod_sent = order.awaits_cash and not stage.is_to_pack
-    return Action.HAND_OVER if is_at_counter or is_cod_sent else Action.RECORD_PAYMENT
+def _collection(order: Order, stage: Stage) -> Iterator[Action]:
+    """Yield how the rest of the money normally comes. A COD parcel's comes after it is sent."""
+    if (order.is_pick_up and order.is_in_shop) or (order.awaits_cash and not stage.is_to_pack):
+        yield Action.HAND_OVER
+    elif not order.awaits_cash:
+        yield Action.RECORD_PAYMENT
 
 
 _BY_STATUS: Final = {
@@ -214,7 +215,7 @@ _RULES: Final[tuple[tuple[Action, Rights, _Rule], ...]] = (
     (Action.REJECT_PROOF, Rights.CHECK_PROOFS, _has_proof),
     (Action.DISMISS_PROOF, Rights.CHECK_PROOFS, _has_proof),
     (Action.RECORD_PAYMENT, Rights.TAKE_CASH, lambda o, f: o.is_payable and not f.is_replaced),
-    (Action.REQUEST_PAYMENT, Rights.WRITE, lambda o, _: o.awaits_payment),
+    (Action.REQUEST_PAYMENT, Rights.WRITE, lambda o, _: guards.can_ask_payment(o)),
     (Action.REQUEST_REST, Rights.WRITE, _accepts(lambda o, _: guards.require_rest_due(o))),
     (Action.PREPARE, Rights.WRITE, _accepts(lambda o, f: o.prepare(at=f.now))),
     (Action.SHIP, Rights.WRITE, _accepts(lambda o, f: o.ship(at=f.now))),
