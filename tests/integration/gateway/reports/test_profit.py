@@ -216,7 +216,7 @@ async def test_a_kept_deposit_is_earned_until_it_is_refunded(shirts):
     await shirts.do(order, "cancel", keep_deposit=True)
     assert await shirts.profits() == (0, 48_000)
 
-    await shirts.refund(order, amount=idr(10_000))
+    await shirts.refund(order, amount=10_000)
     assert await shirts.profits() == (0, 38_000)
 
 
