@@ -8,6 +8,7 @@ from tests.mutants.edge_mutants import DOORS, TENANCY
 from tests.mutants.job_mutants import JOBS
 from tests.mutants.mutant import Mutant
 from tests.mutants.payment_mutants import MONEY
+from tests.mutants.pricing_mutants import PRICING
 from tests.mutants.provider_mutants import PROVIDERS
 from tests.mutants.queue_mutants import QUEUE
 from tests.mutants.receipt_mutants import RECEIPTS
@@ -30,6 +31,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Money and stock", MONEY),
     ("Receipts and books", RECEIPTS),
     ("Vouchers", DISCOUNTS),
+    ("Order terms", PRICING),
     ("Sale prices", SALES),
     ("Returns", RETURNS),
     ("Order stages", STAGES),

@@ -23,7 +23,8 @@ RULES = (
     ),
     Rule(
         name="discount-ungranted",
-        promise="Every discount on a placed order comes from a voucher or from a named person.",
+        promise="Every discount on a placed order comes from a voucher, a named person or the"
+        " order that it replaces in an exchange.",
         query="""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
                    'has ' || -c.amount || ' off that nothing grants' AS detail
@@ -33,7 +34,8 @@ RULES = (
             WHERE o.tenant_id = ANY(:tenants) AND o.number IS NOT NULL AND c.amount < 0
               AND c.kind <> 'rounding'
               AND CASE WHEN c.label <> '' THEN v.code IS DISTINCT FROM c.label
-                       ELSE o.adjustments #>> '{discount,actor}' IS NULL END
+                       ELSE o.adjustments #>> '{discount,actor}' IS NULL
+                            AND o.adjustments -> 'exchange_of' IS NULL END
             """,
     ),
     Rule(

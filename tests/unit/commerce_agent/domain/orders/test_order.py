@@ -21,6 +21,7 @@ from commerce_agent.domain.entities.order import (
     PriceChange,
     RecapOutdated,
 )
+from commerce_agent.domain.entities.orders.errors import OrderTooLarge
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
     OrderConfirmed,
@@ -203,14 +204,16 @@ def test_the_total_is_lines_and_fees() -> None:
     assert order.total == Money(63_000, "IDR")
 
 
-def test_the_largest_sums_are_exact() -> None:
+def test_a_basket_cannot_exceed_a_trillion() -> None:
     product = a_product("KS-1")
     product.set_price(product.variants[0].id, Money(999_999_999_999, "IDR"), at=AT)
 
     order = a_draft(product, quantity=1)
-    order.add(product, product.variants[0].id, 99_998, most=100_000, at=AT)
 
-    assert order.subtotal.amount == 99_998_999_999_900_001
+    refuses(
+        order, OrderTooLarge, lambda: order.add(product, product.variants[0].id, 1, most=9, at=AT)
+    )
+    assert order.subtotal.amount == 999_999_999_999
 
 
 @pytest.mark.parametrize("missing", ["lines", "delivery"])

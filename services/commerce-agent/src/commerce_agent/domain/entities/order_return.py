@@ -121,6 +121,8 @@ class ReturnLine:
     note: str = ""
     """The customer's words."""
     wanted: WantedItem | None = None
+    priced_by: str = ""
+    """The member who set the wanted item's price. No discount is taken off such a price."""
     restocked: int = 0
     """The units that went back into stock on arrival. The others were written off."""
 

@@ -360,6 +360,25 @@ LANGUAGE sql IMMUTABLE AS $$
         'shipping_fee', $1#>'{shipping_fee,amount}')
 $$;
 
+-- Record the prices that staff set when they approve an exchange.
+CREATE FUNCTION audit_exchange_price() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER
+SET search_path = public, pg_temp SET enable_seqscan = off SET jit = off AS $$
+BEGIN
+    PERFORM audit_write(NEW.tenant_id, 'order_discount.updated', o.id, o.number,
+        jsonb_build_object('currency', o.currency, 'changes', jsonb_build_array(
+            jsonb_build_object('field', 'price', 'new', line #> '{wanted,unit_price}'))))
+    FROM orders o, jsonb_array_elements(NEW.lines) line
+    WHERE o.tenant_id = NEW.tenant_id AND o.id = NEW.order_id
+      AND line ->> 'priced_by' <> '';
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER audit_exchange_price AFTER UPDATE OF status ON returns
+FOR EACH ROW WHEN (OLD.status = 'requested' AND NEW.status = 'approved')
+EXECUTE FUNCTION audit_exchange_price();
+
 -- Record a discount or a delivery fee that staff set.
 CREATE FUNCTION audit_order_discount() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER

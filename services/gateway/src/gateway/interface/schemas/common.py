@@ -91,7 +91,7 @@ class MoneyAmount(BaseModel):
     @classmethod
     def _show_any_money(cls, value: object, validate: ModelWrapValidatorHandler[Self]) -> Self:
         """Limit only input: an earlier release stored larger orders, and sums have no limit."""
-        if isinstance(value, Money) and cls is MoneyAmount:
+        if isinstance(value, Money):
             return cls.model_construct(amount=value.amount, currency=value.currency)
         return validate(value)
 

@@ -10,6 +10,7 @@ from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY
 from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStatus
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects import ids
+from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.payments import RefundWay
 from shared.kernel import limits
@@ -41,6 +42,11 @@ class ReturnCreate(RequestBody):
 class ReturnTerms(RequestBody):
     wanted: dict[ids.LineId, ids.VariantId | None] = Field(
         default={}, description="By line: another variant than the requested one; null refunds it."
+    )
+    unit_prices: dict[ids.LineId, Annotated[int, Field(strict=True, ge=0, le=MAX_AMOUNT)]] = Field(
+        default={},
+        description="By line: the wanted item's price in minor units, in place of its price and the"
+        " order's discounts. Tax is as on the order. A member needs the right to give discounts.",
     )
     shipping_fee: int = Field(
         default=0, strict=True, ge=0, le=MAX_FEE, description="Of the replacement, in minor units."
@@ -98,6 +104,7 @@ class ReturnLineResponse(ResponseBody):
     reason: ReturnReason
     note: str
     wanted: WantedItemResponse | None
+    priced_by: str = Field(description="Who set the wanted item's price; empty if nobody did.")
     restocked: int = Field(description="Set on arrival. The other units were written off.")
 
 

@@ -1,8 +1,9 @@
 """Checking and pricing the lines of a return, in the caller's transaction."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from commerce_agent.application.services.order_terms import products_in, terms_of, todays_sheet
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import (
@@ -13,11 +14,13 @@ from commerce_agent.domain.entities.order_return import (
     ReturnLine,
     ReturnReason,
 )
+from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.services.orders.exchanges import (
+    ExchangePrices,
     price_return,
     require_for_sale,
-    wanted_item,
 )
+from commerce_agent.domain.services.orders.terms import ready_day
 from commerce_agent.domain.services.returns import (
     returnable,
 )
@@ -46,7 +49,7 @@ class ReturnItem:
 async def request_lines(
     uow: UnitOfWork, order: Order, items: Sequence[ReturnItem], others: Sequence[Return]
 ) -> tuple[ReturnLine, ...]:
-    left, lines = returnable(order, others), {}
+    left, lines, prices = returnable(order, others), {}, None
     for item in items:
         line, wanted = order.line(item.line_id), None
         if line.id in lines or item.quantity < 1:
@@ -55,7 +58,8 @@ async def request_lines(
             raise NotReturnable(sku=line.sku, left=left.get(line.id, 0))
         if item.wanted_variant_id is not None:
             product = await uow.products.get(item.wanted_product_id or line.product_id)
-            wanted = wanted_item(line, product, item.wanted_variant_id)
+            prices = prices or await _prices(uow, order)
+            wanted = prices.wanted(line, product, item.wanted_variant_id)
         lines[line.id] = ReturnLine(
             line_id=line.id,
             product_id=line.product_id,
@@ -77,18 +81,27 @@ async def repriced_lines(
     order: Order,
     lines: Sequence[ReturnLine],
     changes: Mapping[LineId, VariantId | None],
+    unit_prices: Mapping[LineId, int],
+    actor: str,
 ) -> tuple[ReturnLine, ...]:
-    """Apply staff's choice of variants, and today's prices."""
-    if not changes.keys() <= {each.line_id for each in lines}:
+    """Apply staff's choice of variants and unit prices, and price the other wanted variants."""
+    if not {*changes, *unit_prices} <= {each.line_id for each in lines}:
         raise BadReturn
-    repriced = []
+    repriced, prices = [], None
     for each in lines:
         variant_id = changes.get(each.line_id, each.wanted.variant_id if each.wanted else None)
         product = await uow.products.get(each.product_id)
         if each.wanted and all(variant.id != variant_id for variant in product.variants):
             product = await uow.products.get(each.wanted.product_id)
-        wanted = wanted_item(order.line(each.line_id), product, variant_id) if variant_id else None
-        repriced.append(replace(each, wanted=wanted))
+        wanted, price = None, unit_prices.get(each.line_id)
+        if variant_id:
+            prices = prices or await _prices(uow, order)
+            wanted = prices.wanted(order.line(each.line_id), product, variant_id)
+        if price is not None:
+            if wanted is None or price < 0:
+                raise BadReturn("A price needs a replacement item, and cannot be negative.")
+            wanted = replace(wanted, unit_price=price)
+        repriced.append(replace(each, wanted=wanted, priced_by="" if price is None else actor))
     return tuple(repriced)
 
 
@@ -100,10 +113,29 @@ async def require_on_sale(uow: UnitOfWork, order: Order, lines: Sequence[ReturnL
 
 
 async def price_lines(
-    uow: UnitOfWork, order: Order, lines: Sequence[ReturnLine], shipping_fee: int, actor: str
+    uow: UnitOfWork,
+    order: Order,
+    lines: Sequence[ReturnLine],
+    shipping_fee: int,
+    actor: str,
+    approved: ReturnAmounts | None = None,
 ) -> tuple[ReturnAmounts, Order | None]:
-    tax, at = (await uow.tenants.get(order.tenant_id)).tax, await uow.now()
+    at, wanted = await uow.now(), [each.wanted.product_id for each in lines if each.wanted]
+    prices = await _prices(uow, order, wanted) if wanted else None
     amounts, draft = price_return(
-        order, lines, shipping_fee=shipping_fee, tax=tax, actor=actor, at=at
+        order, lines, prices, shipping_fee=shipping_fee, approved=approved, actor=actor, at=at
     )
+    if draft and prices:
+        tenant = await uow.tenants.get(order.tenant_id)
+        hours = opening_hours(tenant.business_hours, tenant.profile.hours)
+        draft.ready = ready_day(draft, prices.products, hours, at=at)
     return replace(amounts, deducted=min(amounts.credit, order.amount_due.amount)), draft
+
+
+async def _prices(
+    uow: UnitOfWork, order: Order, wanted: Iterable[ProductId] = ()
+) -> ExchangePrices:
+    terms = await terms_of(uow, order)
+    terms = replace(terms, sheets=(*terms.sheets, await todays_sheet(uow, order)))  # new variants
+    others = {each: await uow.products.get(each) for each in wanted}
+    return ExchangePrices(order, terms, await products_in(uow, order) | others)

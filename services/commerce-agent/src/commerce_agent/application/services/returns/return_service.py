@@ -178,6 +178,7 @@ class ReturnService:
         return_id: ReturnId,
         *,
         wanted: Mapping[LineId, VariantId | None] | None = None,
+        unit_prices: Mapping[LineId, int] | None = None,
         shipping_fee: int = 0,
     ) -> ReturnAmounts:
         """Return the amounts that `approve` would fix, or after it, that `replace` would book.
@@ -192,10 +193,12 @@ class ReturnService:
             drop_credits(order, await uow.returns.of_order(order.id))
             credit, order = credit_of(order, found), before_credit(order, found)
             if found.amounts is None:
-                lines = await repriced_lines(uow, order, found.lines, wanted or {})
+                lines = await repriced_lines(
+                    uow, order, found.lines, wanted or {}, unit_prices or {}, PLATFORM
+                )
             else:
                 lines, shipping_fee = found.lines, found.amounts.shipping_fee
-            amounts, _ = await price_lines(uow, order, lines, shipping_fee, PLATFORM)
+            amounts, _ = await price_lines(uow, order, lines, shipping_fee, PLATFORM, found.amounts)
             return replace(amounts, deducted=credit.amount) if credit else amounts
 
     async def refund_shares(self, tenant_id: TenantId, return_id: ReturnId) -> Sequence[Share]:
@@ -215,13 +218,15 @@ class ReturnService:
         *,
         actor: str,
         wanted: Mapping[LineId, VariantId | None] | None = None,
+        unit_prices: Mapping[LineId, int] | None = None,
         shipping_fee: int = 0,
         answer: str = "",
         expected_version: int | None = None,
     ) -> Return:
         """Reserve the wanted variants, fix their prices and ask the customer for the parcel.
 
-        ``wanted`` changes a line's variant; ``None`` there means a refund.
+        ``wanted`` changes a line's variant; ``None`` there means a refund. ``unit_prices`` are
+        final but for tax; the caller checks the right to set them.
 
         Raises:
             OutOfStock, NotForSale, VariantNotFound: a wanted variant cannot be had.
@@ -235,7 +240,11 @@ class ReturnService:
             expect_version(found.version, expected_version)
             if order.status is OrderStatus.REFUNDED:
                 raise NotReturnable(left=0)
-            found.revise(await repriced_lines(uow, order, found.lines, wanted or {}))
+            found.revise(
+                await repriced_lines(
+                    uow, order, found.lines, wanted or {}, unit_prices or {}, actor
+                )
+            )
             await require_on_sale(uow, order, found.lines)
             amounts, _ = await price_lines(uow, order, found.lines, shipping_fee, actor)
             found.approve(amounts, answer=answer, actor=actor, at=step.at)
@@ -298,7 +307,7 @@ class ReturnService:
             if order.status is OrderStatus.REFUNDED:
                 raise BadReturn("The order's money has gone back. End the return with Refund.")
             fee = found.amounts.shipping_fee if found.amounts else 0
-            amounts, draft = await price_lines(uow, order, found.lines, fee, actor)
+            amounts, draft = await price_lines(uow, order, found.lines, fee, actor, found.amounts)
             if draft is None:
                 raise BadReturn("This return asks for no replacement. Refund it.")
             await place_replacement(uow, found, order, draft, actor=actor, at=step.at)

@@ -88,7 +88,7 @@ def _obstacle(order: Order) -> tuple[str, str] | None:
         )
     if order.status is not OrderStatus.CONFIRMED or order.called_off is not None:
         return "not_awaiting_payment", Detail("Only an order that awaits payment can be changed.")
-    if order.adjustments.exchange_of and order.paid:
+    if order.adjustments.exchange_of:
         return "money_received", Detail("The replacement of an exchange can only be corrected.")
     if order.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
         return "prepared", Detail("The shop has started on this order, so it cannot be changed.")

@@ -110,6 +110,7 @@ def to_return(row: Mapping[Any, Any]) -> Return:
 
 def _to_line(row: Row) -> ReturnLine:
     wanted = row["wanted"] and WantedItem(**_with_ids(row["wanted"]))
+    row = {"priced_by": ""} | row  # release 0.3.0 did not store it
     return from_row(ReturnLine, row, reason=ReturnReason(row["reason"]), wanted=wanted)
 
 

@@ -63,14 +63,23 @@ class RequestForm(LinesForm):
 
 
 class DecisionForm(LinesForm):
+    unit_price: list[str] = []
     shipping_fee: str = ""
     answer: str = ""
     version: int | None = None
 
-    def terms(self, currency: str) -> dict[str, Any]:
-        chosen = zip(self.line, self.wanted, strict=False)
+    def terms(self, view: View) -> dict[str, Any]:
+        chosen, currency = zip(self.line, self.wanted, strict=False), view.shop.currency
+        prices = {
+            line: parse_money("unit_price", text, currency).amount
+            for line, text in zip(self.line, self.unit_price, strict=False)
+            if text.strip()
+        }
+        if prices:
+            view.caller.require_right(Right.DISCOUNT)
         return {
             "wanted": {line: variant or None for line, variant in chosen},
+            "unit_prices": prices,
             "shipping_fee": parse_money("shipping_fee", self.shipping_fee or "0", currency).amount,
         }
 
@@ -127,7 +136,7 @@ async def approve_dialog(
 async def quote(
     view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
 ) -> Response:
-    terms = form.terms(view.shop.currency)
+    terms = form.terms(view)
     amounts = await returns.quote(view.tenant_id, return_id, **terms)
     values = await _load(view, return_id)
     return view.fragment("console/returns/_amounts.html", amounts=amounts, **values)
@@ -144,7 +153,7 @@ async def approve(
             actor=view.caller.name,
             answer=form.answer,
             expected_version=form.version,
-            **form.terms(view.shop.currency),
+            **form.terms(view),
         )
     return done(_("The return is approved."))
 

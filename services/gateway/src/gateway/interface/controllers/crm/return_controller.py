@@ -139,9 +139,11 @@ async def get_return_photo(
 
 @router.post("/{return_id}/quote")
 async def quote_return(
-    return_id: ReturnId, body: ReturnTerms, tenant: Reader, returns: Returns
+    return_id: ReturnId, body: ReturnTerms, tenant: Reader, caller: CurrentCaller, returns: Returns
 ) -> ReturnAmountsResponse:
     """Calculate the amounts that approving would fix. An approved return keeps its own terms."""
+    if body.unit_prices:
+        caller.require_right(Right.DISCOUNT)
     amounts = await returns.quote(tenant, return_id, **body.model_dump())
     return ReturnAmountsResponse.model_validate(amounts)
 
@@ -160,6 +162,8 @@ async def approve_return(
     Returns 409 `out_of_stock` or `not_for_sale` if a wanted variant cannot be had. Like every step,
     it returns 409 `illegal_return_transition` when it is repeated.
     """
+    if body.unit_prices:
+        caller.require_right(Right.DISCOUNT)
     return await returns.approve(
         tenant, return_id, actor=caller.name, expected_version=expected, **body.model_dump()
     )
