@@ -12,6 +12,7 @@ from tests.mutants.pricing_mutants import PRICING
 from tests.mutants.provider_mutants import PROVIDERS
 from tests.mutants.queue_mutants import QUEUE
 from tests.mutants.receipt_mutants import RECEIPTS
+from tests.mutants.refund_mutants import REFUNDS
 from tests.mutants.retention_mutants import RETENTION
 from tests.mutants.return_mutants import RETURNS
 from tests.mutants.sale_mutants import SALES
@@ -30,6 +31,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Payment providers", PROVIDERS),
     ("Money and stock", MONEY),
     ("Receipts and books", RECEIPTS),
+    ("Refunds", REFUNDS),
     ("Vouchers", DISCOUNTS),
     ("Order terms", PRICING),
     ("Sale prices", SALES),

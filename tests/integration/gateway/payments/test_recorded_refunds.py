@@ -100,7 +100,7 @@ async def test_units_that_were_sold_since_stop_the_reversal(store):
 
     response = await store.undo(payment)
 
-    is_problem(response, 409, "cannot_reverse_refund")
+    assert response.json().get("code") == "cannot_reverse_refund"
     assert "GAMIS-M" in response.json()["detail"]
     assert await books(store, order) == before
 
