@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from tests.mutants.callback_mutants import CALLBACKS
 from tests.mutants.delivery_mutants import SHIPPING
+from tests.mutants.deposit_mutants import DEPOSITS
 from tests.mutants.edge_mutants import DOORS, TENANCY
 from tests.mutants.job_mutants import JOBS
 from tests.mutants.mutant import Mutant
@@ -33,6 +34,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Receipts and books", RECEIPTS),
     ("Refunds", REFUNDS),
     ("Vouchers", DISCOUNTS),
+    ("Deposits", DEPOSITS),
     ("Order terms", PRICING),
     ("Sale prices", SALES),
     ("Returns", RETURNS),
