@@ -257,7 +257,7 @@ class Return(Aggregate):
         self.amounts, self.replacement_id = amounts, replacement_id
 
     def reopen(self, *, actor: str, at: datetime) -> None:
-        """Wait for a refund or a replacement again, because its refund was reversed."""
+        """Wait for a refund or a replacement again, because its refund or credit was undone."""
         self.status = ReturnStatus.RECEIVED
         self.announce(actor=actor, at=at)
 

@@ -36,7 +36,9 @@ def credit_other_arrivals(order: Order, returns: Collection[Return], *, at: date
     """Take the units that came back without a credit or a refund off an order that is cancelled."""
     remaining = Counter({each.id: each.quantity for each in order.refunds.remaining(order.lines)})
     if units := remaining - kept_units(order, returns):
-        shares = quote_refund(order, RefundItems(lines=units), left=order.total.amount)
+        shares = quote_refund(
+            order, RefundItems(lines=dict(units.items())), left=order.total.amount
+        )
         entry = Refund(tuple(shares), at, is_credit=True)
         order.refunds = replace(order.refunds, done=(*order.refunds.done, entry))
 
