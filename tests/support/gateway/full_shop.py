@@ -56,6 +56,7 @@ BODIES: dict[str, Any] = {
     "/keys": {"name": "X", "scopes": ["orders:read"]},
     "/devices": {"endpoint": "X", "keys": {"p256dh": "X", "auth": "X"}},
     "/customers": {"name": "X"},
+    "/custom-items": {"name": "Bordir", "unit_price": {"amount": 1, "currency": "IDR"}},
     "/items": {"product_id": str(new_id()), "variant_id": str(new_id())},
     "/items/{variant_id}": {"quantity": 1},
     "/delivery": {"method": "pick_up"},

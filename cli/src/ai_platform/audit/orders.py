@@ -12,7 +12,7 @@ from commerce_agent.infrastructure.persistence.orders.repository import to_order
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.errors import Invalid
 
-MOVES_STOCK = """NOT EXISTS (
+MOVES_STOCK = """l.custom_id IS NULL AND NOT EXISTS (
     SELECT FROM stock_movements m WHERE m.tenant_id = l.tenant_id AND m.order_id = l.order_id
       AND m.variant_id = l.variant_id AND m.kind = 'made_to_order')"""
 """SQL condition: order line ``l`` takes its units from stock."""

@@ -45,7 +45,9 @@ RULES = (
             )
             SELECT tenant_id, ARRAY['order:' || order_id, 'variant:' || variant_id] AS ids,
                    units || ' returned of ' || coalesce(sum(quantity), 0) AS detail
-            FROM returned LEFT JOIN order_lines USING (tenant_id, order_id, variant_id)
+            FROM returned LEFT JOIN (
+                SELECT tenant_id, order_id, coalesce(variant_id, custom_id) AS variant_id, quantity
+                FROM order_lines) ordered USING (tenant_id, order_id, variant_id)
             GROUP BY tenant_id, order_id, variant_id, units
             HAVING units > coalesce(sum(quantity), 0)
             """,  # noqa: S608 - constants

@@ -18,7 +18,7 @@ COLUMNS = {
     "message_charges": "pricing",
     "messages": "content_type",
     "notes": "author",
-    "order_lines": "price_kind sku name options",
+    "order_lines": "price_kind sku options",
     "orders": "number currency charges included_charges refunds replaces_number shown_digest"
     " payment_method earlier_bills",
     "participants": "added_by",

@@ -174,6 +174,8 @@ class Shop:
         item = {"product_id": self.product, "variant_id": self.variant, "sku": "K", "name": "K"}
         line = {"order_id": order, "position": 0, "unit_price": 0, "quantity": 1}
         await self.add("order_lines", note=word, **item, **line)
+        custom = {"variant_id": None, "custom_id": new_id(), "name": word, "position": 1}
+        await self.add("order_lines", **item | line | custom)
         # A test order, because real money that is unapplied prevents the erasure.
         await self.db.execute(
             "UPDATE orders SET status = 'cancelled', is_test = true WHERE id = $1", order

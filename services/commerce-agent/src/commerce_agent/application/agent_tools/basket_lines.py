@@ -11,7 +11,7 @@ from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.entities.orders.errors import LineAmbiguous
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup
-from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, ProductId, VariantId
 from shared.kernel.errors import Invalid
 
 _LINE_CODE_LENGTH = 6
@@ -22,6 +22,11 @@ class VariantRequired(Invalid):
     message = (
         "This product has several variants. Ask which one, or take the one that the customer named."
     )
+
+
+class CustomItem(Invalid):
+    code = "custom_item"
+    message = "Staff priced this item. You can only remove it; hand any other wish over to staff."
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +72,7 @@ def line_details(order: Order, line: OrderLine) -> dict[str, Any]:
         "line": line_code(line) if order.units_of(line.variant_id) > line.quantity else "",
         "options": [f"{each.group}: {each.choice}" for each in line.options],
         "note": line.note,
+        "added_by_staff": line.is_custom,
     }
     return {name: value for name, value in details.items() if value}
 
@@ -74,8 +80,13 @@ def line_details(order: Order, line: OrderLine) -> dict[str, Any]:
 async def find_variant(
     context: AgentContext, products: ProductQueries, code: str
 ) -> tuple[ProductId, VariantId]:
-    """Resolve a code to a variant. Raises `UnknownHandle`, `NotForSale`, `VariantRequired`."""
+    """Resolve a code to a variant.
+
+    Raises `UnknownHandle`, `NotForSale`, `VariantRequired`, `CustomItem`.
+    """
     handle = context.handles.get(code)
+    if handle.product_id == CUSTOM_PRODUCT:
+        raise CustomItem
     if handle.variant_id is not None:
         return handle.product_id, handle.variant_id
     rows = await products.get_many(context.tenant_id, [handle.product_id])

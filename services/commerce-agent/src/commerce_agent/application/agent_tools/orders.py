@@ -7,7 +7,12 @@ from functools import partial
 
 from commerce_agent.application.agent_tools import delivery as shipping_results
 from commerce_agent.application.agent_tools import order_results
-from commerce_agent.application.agent_tools.basket_lines import WantedLine, find_line, find_variant
+from commerce_agent.application.agent_tools.basket_lines import (
+    CustomItem,
+    WantedLine,
+    find_line,
+    find_variant,
+)
 from commerce_agent.application.agent_tools.confirmation import (
     AnswersSomethingElse,
     NotAgreed,
@@ -128,11 +133,13 @@ class OrderTools:
         """Raises `NoOrder`, `UnknownHandle`, `VariantRequired`, and as
         `OrderService.set_quantity`."""
         draft = await self._draft(context)
-        line_id = find_line(context, draft, product, line).id
+        found = find_line(context, draft, product, line)
+        if found.is_custom and quantity:  # its price may hold only for the quantity that staff set
+            raise CustomItem
         effect = context.change(partial(order_results.basket, context))
         if (replace_with, options, note) == (None, None, None):
             await self.orders.set_quantity(
-                context.tenant_id, draft.id, line_id, quantity, effect=effect
+                context.tenant_id, draft.id, found.id, quantity, effect=effect
             )
             return
         code = replace_with
@@ -140,7 +147,7 @@ class OrderTools:
         await self.orders.exchange(
             context.tenant_id,
             draft.id,
-            line_id,
+            found.id,
             product_id=other[0],
             by=other[1],
             quantity=quantity,

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any, Final, Protocol
+from typing import Any, Final, Protocol, TypeVar
 
 import structlog
 
@@ -20,6 +20,7 @@ from commerce_agent.application.ports.delivery import (
 from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.order import Order, OrderIncomplete, RecapOutdated
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.ticket import TicketDraft
@@ -184,6 +185,13 @@ class Item(Protocol):
     def variant_id(self) -> VariantId: ...
     @property
     def quantity(self) -> int: ...
+    @property
+    def is_custom(self) -> bool: ...
+    @property
+    def unit_price(self) -> Money | None: ...
+
+
+ItemT = TypeVar("ItemT", bound=Item)
 
 
 async def add_shipping_terms(
@@ -238,8 +246,8 @@ async def list_price(uow: UnitOfWork, items: Iterable[Item]) -> int:
     """Return the catalogue price of some items, without their options."""
     amount = 0
     for item in items:
-        variant = (await uow.products.get(item.product_id)).variant(item.variant_id)
-        amount += variant.current_price.amount * item.quantity
+        price = item.unit_price if item.is_custom else (await _variant(uow, item)).current_price
+        amount += price.amount * item.quantity if price else 0
     return amount
 
 
@@ -247,10 +255,19 @@ async def weigh(uow: UnitOfWork, items: Iterable[Item]) -> int:
     """Return the weight of some items in grams, as the catalogue has it now."""
     default = (await uow.tenants.get(uow.tx.tenant_id)).delivery.default_grams
     grams = 0
-    for item in items:
-        variant = (await uow.products.get(item.product_id)).variant(item.variant_id)
-        grams += (variant.weight_grams or default) * item.quantity
+    for item in with_weight(tuple(items)):
+        own = 0 if item.is_custom else (await _variant(uow, item)).weight_grams
+        grams += (own or default) * item.quantity
     return grams
+
+
+def with_weight(items: Sequence[ItemT]) -> Sequence[ItemT]:
+    """Leave out custom items beside products, where they are a service such as embroidery."""
+    return [each for each in items if not each.is_custom] or items
+
+
+async def _variant(uow: UnitOfWork, item: Item) -> Variant:
+    return (await uow.products.get(item.product_id)).variant(item.variant_id)
 
 
 log = structlog.get_logger()

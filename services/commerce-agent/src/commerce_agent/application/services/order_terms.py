@@ -21,7 +21,7 @@ from commerce_agent.domain.value_objects.ids import ProductId
 
 
 async def products_in(uow: UnitOfWork, order: Order) -> dict[ProductId, Product]:
-    ids = sorted({each.product_id for each in order.lines})  # one lock order
+    ids = sorted({each.product_id for each in order.catalogue_lines})  # one lock order
     return {each: await uow.products.get(each) for each in ids}
 
 
@@ -42,7 +42,7 @@ async def terms_of(uow: UnitOfWork, order: Order, lines: Sequence[OrderLine] = (
         tenant, today = await uow.tenants.get(order.tenant_id), await todays_sheet(uow, order)
         terms = rebuilt_terms(order, tenant, today, await products_in(uow, order))
     new = replace(order, lines=tuple(e for e in lines if not is_on_sheets(e, terms.sheets)))
-    if not new.lines:
+    if not new.catalogue_lines:
         return terms
     products = await products_in(uow, new)
     return with_products(terms, await todays_sheet(uow, new), products.values())

@@ -30,3 +30,6 @@ WhatsAppTemplateId = NewType("WhatsAppTemplateId", UUID)
 FollowUpId = NewType("FollowUpId", UUID)
 BroadcastId = NewType("BroadcastId", UUID)
 ReturnId = NewType("ReturnId", UUID)
+
+CUSTOM_PRODUCT = ProductId(UUID(int=0))
+"""The product id of every custom order line. No product has it."""

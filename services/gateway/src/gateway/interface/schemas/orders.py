@@ -5,7 +5,7 @@ from operator import not_
 from typing import Annotated, Any
 
 from fastapi import Depends, Query
-from pydantic import AliasChoices, AliasPath, AwareDatetime, Field
+from pydantic import AliasChoices, AliasPath, AwareDatetime, Field, ValidationInfo, field_validator
 
 from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.orders.items import OrderItem
@@ -33,6 +33,7 @@ from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.options import ChosenOptionResponse, Options
 from gateway.interface.schemas.pricing import AdjustmentsResponse, RefundsResponse
 from shared.kernel import limits
+from shared.kernel.money import Money
 
 Fee = Annotated[int, Field(strict=True, ge=0, le=10**9)]
 ClockTime = Annotated[str, Field(pattern=r"^([01][0-9]|2[0-3]):[0-5][0-9]$")]
@@ -185,7 +186,26 @@ class ItemAdd(RequestBody):
         return self.build(OrderItem, options=[each.request() for each in self.options])
 
 
-class ItemQuantity(RequestBody):
+class CustomItemAdd(RequestBody):
+    """An item that is not in the catalogue, such as embroidery or gift wrapping."""
+
+    name: str = Field(min_length=1, max_length=limits.NAME)
+    unit_price: MoneyAmount
+    quantity: int = Field(default=1, strict=True, ge=1, le=100_000)
+
+    def item(self) -> OrderItem:
+        return self.build(OrderItem, unit_price=self.unit_price.money())
+
+
+class CustomItemChange(RequestBody):
+    name: str | None = Field(default=None, max_length=limits.NAME, description="Of a custom line.")
+    unit_price: MoneyAmount | None = Field(default=None, description="Of a custom line.")
+
+    def price(self) -> Money | None:
+        return self.unit_price.money() if self.unit_price else None
+
+
+class ItemQuantity(CustomItemChange):
     quantity: int = Field(strict=True, ge=0, le=100_000, description="0 removes the line.")
     options: Options | None = Field(default=None, description="Replaces the line's options.")
     note: str | None = Field(default=None, max_length=limits.LINE_NOTE)
@@ -258,6 +278,10 @@ class OrderLineResponse(ResponseBody):
     id: LineId | None = Field(default=None, description="It changes with the options and note.")
     options: list[ChosenOptionResponse] = []
     note: str = ""
+    is_custom: bool = Field(
+        default=False,
+        description="Staff named and priced it. Its ids name no product, and its `sku` is empty.",
+    )
     price_kind: PriceKind = PriceKind.REGULAR
     regular_unit_price: MoneyAmount | None = Field(
         default=None, description="The unit price without a quantity price or a price list."
@@ -485,7 +509,8 @@ class OrderPlacement(RequestBody):
     """A whole order. Prices and fees come from the catalogue and the selling rules."""
 
     customer_id: CustomerId
-    items: list[ItemAdd] = Field(min_length=1, max_length=MAX_LINES)
+    custom_items: list[CustomItemAdd] = Field(default=[], max_length=MAX_LINES)
+    items: list[ItemAdd] = Field(default=[], max_length=MAX_LINES, validate_default=True)
     delivery: DeliveryBody
     shipping_service: str | None = Field(
         default=None,
@@ -498,10 +523,17 @@ class OrderPlacement(RequestBody):
         default=None, description="Replaces the deposit rules. 100 percent asks for the total."
     )
 
+    @field_validator("items")
+    @classmethod
+    def _require_an_item(cls, items: list[ItemAdd], info: ValidationInfo) -> list[ItemAdd]:
+        if not items and info.data.get("custom_items") == []:
+            raise ValueError("give at least one of items and custom_items")
+        return items
+
     def new_order(self) -> NewOrder:
         return NewOrder(
             customer_id=self.customer_id,
-            items=[each.item() for each in self.items],
+            items=[each.item() for group in (self.items, self.custom_items) for each in group],
             delivery=self.delivery.delivery(),
             note=self.delivery.note or "",
             voucher_code=self.voucher_code,

@@ -116,7 +116,7 @@ async def _lines_in_stock(uow: UnitOfWork, basket: Order) -> list[OrderLine]:
     """Return the lines that can still be ordered. Raises `NothingInStock`."""
     lines = [
         each
-        for each in basket.lines
+        for each in basket.catalogue_lines
         if is_in_stock(await uow.products.get(each.product_id), each.variant_id)
     ]
     if not lines:

@@ -1,7 +1,7 @@
 """Order lines against the catalogue: adding items, filling a basket, and current prices."""
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Sequence
+from dataclasses import dataclass, fields, replace
 from datetime import datetime
 from enum import StrEnum
 
@@ -16,7 +16,7 @@ from commerce_agent.domain.entities.order import (
     OrderLine,
     PriceChange,
 )
-from commerce_agent.domain.entities.orders.line import new_line
+from commerce_agent.domain.entities.orders.line import custom_line, new_line
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.option_choice import (
     OptionRequest,
@@ -30,21 +30,31 @@ from commerce_agent.domain.services.customer_texts.storefront import item_name, 
 from commerce_agent.domain.services.orders.corrections import merged_lines
 from commerce_agent.domain.services.orders.terms import require_minimums
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
-from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, LineId, ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from shared.kernel.cart import Cart, CartItem, CartOrigin
 from shared.kernel.errors import Detail
+from shared.kernel.money import Money
+
+_NO_VARIANT = VariantId(CUSTOM_PRODUCT)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OrderItem:
-    """A request for a line. Its price comes from the catalogue."""
+    """A request for a line. Its price comes from the catalogue, unless it is custom."""
 
-    product_id: ProductId
-    variant_id: VariantId
+    product_id: ProductId = CUSTOM_PRODUCT
+    variant_id: VariantId = _NO_VARIANT
     quantity: int
     options: Sequence[OptionRequest] = ()
     note: str = ""
+    name: str | None = None
+    unit_price: Money | None = None
+    """With ``name``, for a custom line. Only staff give them."""
+
+    @property
+    def is_custom(self) -> bool:
+        return self.product_id == CUSTOM_PRODUCT
 
     @classmethod
     def of(cls, line: OrderLine) -> "OrderItem":
@@ -55,27 +65,49 @@ class OrderItem:
             quantity=line.quantity,
             options=requests_for(line.options),
             note=line.note,
+            name=line.name if line.is_custom else None,
+            unit_price=line.unit_price if line.is_custom else None,
+        )
+
+    def changed(self, change: ItemChange) -> "OrderItem":
+        """Take the values that a change has. Only the quantity passes to another product."""
+        is_same_product = change.product_id in (None, self.product_id)
+        given = {name: getattr(change, name) for name in _ITEM_FIELDS}
+        return replace(
+            self if is_same_product else OrderItem(quantity=self.quantity),
+            **{name: value for name, value in given.items() if value is not None},
         )
 
 
+_ITEM_FIELDS = [each.name for each in fields(OrderItem)]
+
+
 async def add_to(uow: UnitOfWork, order: Order, item: OrderItem) -> OrderLine:
-    """Add an item at its current price. Raises `ProductNotFound`, and as `Order.add`."""
-    added = order.add(
-        await uow.products.get(item.product_id),
-        item.variant_id,
-        item.quantity,
-        most=await max_units(uow, order, item.product_id),
-        at=await uow.now(),
-        options=item.options,
-        note=item.note,
-    )
+    """Add an item at its current price. Raises as `_line_for` and `Order.add` do."""
+    added = await _line_for(uow, item)
+    order.add_line(added, most=await max_units(uow, order, item.product_id), at=await uow.now())
     await price_basket(uow, order)
     return order.line(added.id)
 
 
+async def _line_for(uow: UnitOfWork, item: OrderItem) -> OrderLine:
+    """Raises `ProductNotFound`, `BadOrder`, and as `new_line` and `custom_line` do."""
+    if item.is_custom:
+        if item.options or item.note:
+            raise BadOrder("An item that is not in the catalogue has no options and no note.")
+        return custom_line(item.name, item.unit_price, item.quantity)
+    if item.name is not None or item.unit_price is not None:
+        raise BadOrder("A product has the name and the price that the catalogue gives it.")
+    product = await uow.products.get(item.product_id)
+    return new_line(product, item.variant_id, item.quantity, options=item.options, note=item.note)
+
+
 async def max_units(uow: UnitOfWork, order: Order, product_id: ProductId) -> int:
     """Return the most units of one variant of a product that the order may have."""
-    tenant, product = await uow.tenants.get(order.tenant_id), await uow.products.get(product_id)
+    tenant = await uow.tenants.get(order.tenant_id)
+    if product_id == CUSTOM_PRODUCT:
+        return tenant.selling.most_per_line
+    product = await uow.products.get(product_id)
     steps = (step for variant in product.variants for step in variant.quantity_prices)
     return tenant.selling.max_units(product.min_quantity, steps)
 
@@ -93,7 +125,7 @@ async def reprice(uow: UnitOfWork, order: Order, *, at: datetime) -> tuple[Price
         OptionRequired, TooManyOptions: the product's groups changed since the line was added.
     """
     options = {}
-    for line in order.lines:
+    for line in order.catalogue_lines:
         product = await uow.products.get(line.product_id)
         variant = product.variant(line.variant_id)
         if not (product.active and variant.active):
@@ -132,7 +164,7 @@ async def corrected_lines(
         return order.lines
     ids = {each.product_id for each in order.lines}
     ids |= {each.product_id for each in changes if each.product_id}
-    products = {each: await uow.products.get(each) for each in ids}
+    products = {each: await uow.products.get(each) for each in sorted(ids - {CUSTOM_PRODUCT})}
     by_line = {order.line(each.line_id).id: each for each in changes if each.line_id}
     if len(by_line) < sum(each.line_id is not None for each in changes):
         raise BadOrder("Name each line only once.")
@@ -140,10 +172,11 @@ async def corrected_lines(
     wanted: list[tuple[LineId | None, OrderLine]] = []
     for line in order.lines:
         kept = replace(line, quantity=left.get(line.id, 0))
-        wanted.append((line.id, _changed(kept, by_line.get(line.id, ItemChange()), products)))
-    wanted += [(None, _changed(None, each, products)) for each in changes if not each.line_id]
+        wanted.append((line.id, await _changed(uow, kept, by_line.get(line.id, ItemChange()))))
+    wanted += [(None, await _changed(uow, None, each)) for each in changes if not each.line_id]
     after = replace(order, lines=merged_lines(order, wanted))
     for line in after.lines:
+        order.require_currency(line.unit_price)
         maximum = await max_units(uow, order, line.product_id)
         if after.units_of(line.variant_id) > max(maximum, order.units_of(line.variant_id)):
             raise BadQuantity(most=maximum)
@@ -155,26 +188,19 @@ async def corrected_lines(
     return after.lines
 
 
-def _changed(
-    line: OrderLine | None, change: ItemChange, products: Mapping[ProductId, Product]
-) -> OrderLine:
-    """Apply a change to a line, or to none. Options and note do not pass to another product."""
-    quantity = (line.quantity if line else 1) if change.quantity is None else change.quantity
-    if quantity < (0 if line else 1):
+async def _changed(uow: UnitOfWork, line: OrderLine | None, change: ItemChange) -> OrderLine:
+    """Apply a change to a line, or to none."""
+    old = OrderItem.of(line) if line else OrderItem(quantity=1)
+    item = old.changed(change)
+    if item.quantity < (0 if line else 1):
         raise BadQuantity
-    options, note = change.options, change.note
-    product_id, variant_id = change.product_id, change.variant_id
-    if line is not None and (product_id in (None, line.product_id) or not quantity):
-        is_same = variant_id in (None, line.variant_id) and options is None and note is None
-        if is_same or not quantity:  # it may no longer be on sale
-            return replace(line, quantity=quantity)
-        product_id, variant_id = line.product_id, variant_id or line.variant_id
-        options = tuple(requests_for(line.options)) if options is None else options
-        note = line.note if note is None else note
-    if product_id is None or variant_id is None:
+    if line and (not item.quantity or replace(item, quantity=old.quantity) == old):
+        return replace(line, quantity=item.quantity)  # it may no longer be on sale
+    is_new = line is None or item.product_id != line.product_id
+    wants_custom = change.is_custom or change.name or change.unit_price
+    if is_new and not (wants_custom or (change.product_id and change.variant_id)):
         raise BadOrder("Name the variant to add.")
-    product = products[product_id]
-    return new_line(product, variant_id, quantity, options=options or (), note=note or "")
+    return await _line_for(uow, item)
 
 
 class Shortfall(StrEnum):
@@ -207,7 +233,7 @@ class FilledBasket:
 
 
 async def fill_from_cart(uow: UnitOfWork, order: Order, cart: Cart) -> FilledBasket:
-    """Replace the basket's lines with the cart's. If nothing in it can be added, they stay."""
+    """Replace the basket's products with the cart's. If none of those can be added, they stay."""
     if cart.origin is CartOrigin.OTHER_SHOP:
         return FilledBasket(order, (LeftOut("", Shortfall.OTHER_SHOP),))
     products = await uow.products.find_listed(
@@ -221,7 +247,7 @@ async def fill_from_cart(uow: UnitOfWork, order: Order, cart: Cart) -> FilledBas
     trial = replace(order, lines=())
     left_out = await _add_all(uow, trial, items)
     if trial.lines:
-        for line in order.lines:
+        for line in order.catalogue_lines:
             order.remove(line.id, at=await uow.now())
         await _add_all(uow, order, items)
     return FilledBasket(order, (*(each for each in found if isinstance(each, LeftOut)), *left_out))
@@ -230,7 +256,10 @@ async def fill_from_cart(uow: UnitOfWork, order: Order, cart: Cart) -> FilledBas
 async def fill_from_order(
     uow: UnitOfWork, order: Order, lines: Sequence[OrderLine]
 ) -> FilledBasket:
-    """Add earlier lines at current prices. What the basket already has of them is not doubled."""
+    """Add earlier lines at current prices. What the basket already has of them is not doubled.
+
+    Custom lines are left out, because only staff add them.
+    """
     held = {each.id: each.quantity for each in order.lines}
     missing = (replace(each, quantity=each.quantity - held.get(each.id, 0)) for each in lines)
     items = [OrderItem.of(each) for each in missing if each.quantity > 0]
@@ -276,6 +305,9 @@ async def _add_all(
 ) -> tuple[LeftOut, ...]:
     left_out = []
     for item in items:
+        if item.is_custom:
+            left_out.append(LeftOut(item.name or "", Shortfall.UNKNOWN))
+            continue
         product = await uow.products.get(item.product_id)
         variant = product.variant(item.variant_id)
         if reason := await _add_available(uow, order, item, variant):

@@ -30,7 +30,7 @@ from commerce_agent.application.services.returns.unpaid_orders import has_come_b
 from commerce_agent.application.tasks import expiry_task, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange
-from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, requests_for
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.payments.rules import PaymentOffer, switched_off
 from commerce_agent.domain.value_objects.delivery import Delivery
@@ -43,10 +43,12 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.cart import Cart
 from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
 
 CUSTOMER: Final = "customer"
 """The actor of a cancellation that was requested in the chat."""
@@ -156,6 +158,10 @@ class OrderService:
             options=options,
             note=note,
         )
+        return await self.add(tenant_id, order_id, item)
+
+    async def add(self, tenant_id: TenantId, order_id: OrderId, item: items.OrderItem) -> Order:
+        """Add an item to the basket, also a custom one. Raises as `add_item` does."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             await items.add_to(uow, order, item)
@@ -174,8 +180,10 @@ class OrderService:
         effect: Effect[Order] | None = None,
         options: Sequence[OptionRequest] | None = None,
         note: str | None = None,
+        name: str | None = None,
+        unit_price: Money | None = None,
     ) -> Order:
-        """Replace a line with the variant ``by``, other options or another note.
+        """Change a line's variant to ``by``, its options or note, or a custom line's name or price.
 
         ``None`` keeps what the line has, but options and note do not pass to another product.
         Raises as `set_quantity` and `add_item` do.
@@ -184,17 +192,16 @@ class OrderService:
             order = await uow.orders.get(order_id)
             line = order.line(variant_id)
             order.remove(line.id, at=await uow.now())
-            if product_id in (None, line.product_id):
-                options = requests_for(line.options) if options is None else options
-                note = line.note if note is None else note
-            item = items.OrderItem(
-                product_id=product_id or line.product_id,
-                variant_id=by or line.variant_id,
+            change = ItemChange(
+                product_id=product_id,
+                variant_id=by,
                 quantity=quantity,
-                options=options or (),
-                note=note or "",
+                options=None if options is None else tuple(options),
+                note=note,
+                name=name,
+                unit_price=unit_price,
             )
-            await items.add_to(uow, order, item)
+            await items.add_to(uow, order, items.OrderItem.of(line).changed(change))
             await uow.commit(journal_step_for(effect, order))
         return order
 

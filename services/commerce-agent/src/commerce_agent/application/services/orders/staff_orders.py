@@ -131,8 +131,8 @@ async def _fill(uow: UnitOfWork, order: Order, new: NewOrder, basket: Order | No
     if basket is not None and basket.replaces == new.replaces:
         order.delivery = basket.delivery  # a new address then ends the fee that staff set
         order.adjust(basket.adjustments)
-    for item in sorted(new.items, key=lambda each: each.product_id):  # one lock order
-        await uow.products.get(item.product_id)
+    for product_id in sorted(each.product_id for each in new.items if not each.is_custom):
+        await uow.products.get(product_id)  # one lock order
     for item in new.items:
         await add_to(uow, order, item)
     await reprice(uow, order, at=at)

@@ -14,7 +14,10 @@ def payment_page(
     """Build the page with items that add up to the payment's amount. A part is one item."""
     lines = [
         PaymentItem(
-            code=line.sku, name=line.name, unit_price=line.unit_price, quantity=line.quantity
+            code=line.sku or "custom",
+            name=line.name,
+            unit_price=line.unit_price,
+            quantity=line.quantity,
         )
         for line in order.lines
     ]

@@ -15,7 +15,7 @@ from commerce_agent.application.ports.delivery import (
     BookingRequest,
     CourierBookings,
 )
-from commerce_agent.application.services.delivery import DeliverySettings, weigh
+from commerce_agent.application.services.delivery import DeliverySettings, weigh, with_weight
 from commerce_agent.application.services.shipments.packing import (
     StepOutcome,
     apply_step,
@@ -210,7 +210,7 @@ async def booking_request(uow: UnitOfWork, order: Order, shipment: Shipment) -> 
             grams=await weigh(uow, [each]) // each.quantity,
             quantity=each.quantity,
         )
-        for each in order.refunds.remaining(order.lines) or order.lines
+        for each in with_weight(order.refunds.remaining(order.lines) or order.lines)
     ]
     return BookingRequest(
         reference=shipment.id,

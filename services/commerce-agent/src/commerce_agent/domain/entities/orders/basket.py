@@ -98,6 +98,13 @@ class Basket(OrderState):
         """Return a variant's quantity over all its lines."""
         return sum(each.quantity for each in self.lines if each.variant_id == variant_id)
 
+    def require_currency(self, *prices: Money) -> None:
+        """Raise `CurrencyMismatch` if a price is not in the order's currency."""
+        if any(each.currency != self.currency for each in prices):
+            raise CurrencyMismatch(
+                Detail("this order's currency is %(currency)s", currency=self.currency)
+            )
+
     def add(
         self,
         product: Product,
@@ -121,19 +128,22 @@ class Basket(OrderState):
             And as `new_line` does.
         """
         self._require_open()
-        _validate_quantity(quantity, most, others=self.units_of(variant_id))
         added = new_line(product, variant_id, quantity, options=options, note=note)
-        if added.unit_price.currency != self.currency:
-            raise CurrencyMismatch(
-                Detail("this order's currency is %(currency)s", currency=self.currency)
-            )
+        return self.add_line(added, most=most, at=at)
+
+    def add_line(self, added: OrderLine, *, most: int, at: datetime) -> OrderLine:
+        """Add a line, or its quantity to the line with the same id. Raises as `add` does."""
+        self._require_open()
+        _validate_quantity(added.quantity, most, others=self.units_of(added.variant_id))
+        self.require_currency(added.unit_price)
         existing = next((each for each in self.lines if each.id == added.id), None)
         if existing is not None:
-            return self.set_quantity(existing.id, existing.quantity + quantity, most=most, at=at)
+            units = existing.quantity + added.quantity
+            return self.set_quantity(existing.id, units, most=most, at=at)
         if len(self.lines) >= MAX_LINES:
             raise BadOrder(Detail("an order has at most %(limit)s lines", limit=MAX_LINES))
         self._set_lines((*self.lines, added))
-        self._record_units(variant_id, at)
+        self._record_units(added.variant_id, at)
         return added
 
     def set_quantity(
@@ -202,10 +212,7 @@ class Basket(OrderState):
             CurrencyMismatch: a price is in another currency.
         """
         self._require_open()
-        if any(each.currency != self.currency for each in asked.values()):
-            raise CurrencyMismatch(
-                Detail("this order's currency is %(currency)s", currency=self.currency)
-            )
+        self.require_currency(*asked.values())
         sheets = (PriceSheet(regular=asked, surcharges=surcharges or {}, lower=lower),)
         chosen = (
             with_price(each, each.list_price, (options or {}).get(each.id, each.options))

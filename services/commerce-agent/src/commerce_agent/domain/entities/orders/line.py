@@ -7,11 +7,12 @@ from enum import StrEnum
 from typing import Any
 from uuid import uuid5
 
-from commerce_agent.domain.entities.orders.errors import NotForSale
+from commerce_agent.domain.entities.orders.errors import BadOrder, NotForSale
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, choose_options
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption, options_text
-from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, LineId, ProductId, VariantId
+from commerce_agent.domain.value_objects.text import line as required_line
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.money import Money
@@ -53,6 +54,11 @@ class OrderLine:
             return LineId(self.variant_id)
         options = sorted((each.group.casefold(), each.choice.casefold()) for each in self.options)
         return LineId(uuid5(self.variant_id, json.dumps([options, self.note])))
+
+    @property
+    def is_custom(self) -> bool:
+        """True if staff named and priced it, so that it has no product, stock or cost."""
+        return self.product_id == CUSTOM_PRODUCT
 
     @property
     def surcharge(self) -> Money:
@@ -131,6 +137,24 @@ def new_line(
         note=optional_line(note, field="note", longest=limits.LINE_NOTE),
     )
     return with_price(line, variant.price, choose_options(product.option_groups, options))
+
+
+def custom_line(name: str | None, unit_price: Money | None, quantity: int) -> OrderLine:
+    """Build a line that is not in the catalogue. Its name and price give its id.
+
+    Raises `BadOrder`, `BadText`.
+    """
+    if not name or unit_price is None or unit_price.amount < 0:
+        raise BadOrder("An item that is not in the catalogue needs a name and a price.")
+    name = required_line(name, field="name")
+    return OrderLine(
+        variant_id=VariantId(uuid5(CUSTOM_PRODUCT, f"{unit_price.amount} {name}")),
+        product_id=CUSTOM_PRODUCT,
+        sku="",
+        name=name,
+        unit_price=unit_price,
+        quantity=quantity,
+    )
 
 
 def with_price(line: OrderLine, price: Money, options: tuple[ChosenOption, ...]) -> OrderLine:

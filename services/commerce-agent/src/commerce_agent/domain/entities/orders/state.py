@@ -139,6 +139,11 @@ class OrderState(Aggregate):
         return self.holds_stock and self.expires_at is not None and at >= self.expires_at
 
     @property
+    def catalogue_lines(self) -> tuple[OrderLine, ...]:
+        """The lines that have a product: all but the custom ones."""
+        return tuple(each for each in self.lines if not each.is_custom)
+
+    @property
     def subtotal(self) -> Money:
         """The sum of the lines, without charges."""
         return sum((each.amount for each in self.lines), Money(0, self.currency))

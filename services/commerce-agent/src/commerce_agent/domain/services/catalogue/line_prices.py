@@ -35,6 +35,8 @@ class LowerPrices:
         return tuple(self._priced(each, units[each.product_id]) for each in lines)
 
     def _priced(self, line: OrderLine, units: int) -> OrderLine:
+        if line.is_custom:
+            return line
         amount = line.regular_unit_price.amount - line.surcharge.amount
         regular = replace(line.unit_price, amount=amount)
         prices = {  # of equal prices, the first names the kind

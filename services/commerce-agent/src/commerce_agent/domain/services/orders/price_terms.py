@@ -96,12 +96,12 @@ def _with_stored_prices(
 ) -> PriceSheet:
     """Put the lines' regular prices on a sheet. Variants that cost the same today did so then."""
     regular, surcharges = dict(today.regular), dict(today.surcharges)
-    for line in order.lines:
+    for line in order.catalogue_lines:
         variants, now = products[line.product_id].variants, today.regular.get(line.variant_id)
         regular |= {each.id: line.list_price for each in variants if each.price == now}
         if line.options:
             surcharges[line.product_id] = (*line.options, *surcharges.get(line.product_id, ()))
-    regular |= {each.variant_id: each.list_price for each in order.lines}
+    regular |= {each.variant_id: each.list_price for each in order.catalogue_lines}
     return replace(today, regular=regular, surcharges=surcharges)
 
 

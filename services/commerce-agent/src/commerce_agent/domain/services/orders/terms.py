@@ -16,7 +16,7 @@ from shared.kernel.errors import Detail
 
 def require_minimums(order: Order, products: Mapping[ProductId, Product]) -> None:
     """Raise `BelowMinimum` for the first product of which the order has too few."""
-    for product_id, units in units_by_product(order.lines).items():
+    for product_id, units in units_by_product(order.catalogue_lines).items():
         product = products[product_id]
         if units < product.min_quantity:
             raise BelowMinimum(
@@ -48,7 +48,7 @@ def ready_day(
     agreed_day = original.ready if original and not has_lapsed(original) else None
     ordered = {each.id: each.quantity for each in original.lines} if original else {}
     days = []
-    for line in order.lines:
+    for line in order.catalogue_lines:
         if lead_days := products[line.product_id].lead_days:
             day = today + timedelta(days=lead_days)
             if agreed_day and line.quantity <= ordered.get(line.id, 0):

@@ -6,9 +6,10 @@ from enum import StrEnum
 
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.delivery import Location
-from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, LineId, ProductId, VariantId
 from commerce_agent.domain.value_objects.text import paragraph
 from shared.kernel import limits
+from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -22,6 +23,13 @@ class ItemChange:
     """Without the units that were refunded. Zero removes the line."""
     options: tuple[OptionRequest, ...] | None = None
     note: str | None = None
+    name: str | None = None
+    unit_price: Money | None = None
+    """With ``name``, for a custom line. Only staff give them."""
+
+    @property
+    def is_custom(self) -> bool:
+        return self.product_id == CUSTOM_PRODUCT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -65,7 +65,8 @@ BEST_SELLERS: Final = Prepared(
                   AND created_at > platform_now() - interval '90 days'
                   ORDER BY created_at DESC LIMIT 1000) AS o,
          LATERAL (SELECT product_id, quantity FROM order_lines
-                  WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0) AS l
+                  WHERE tenant_id = :tenant AND order_id = o.id AND custom_id IS NULL
+                  OFFSET 0) AS l
     WHERE NOT o.is_test GROUP BY 1 ORDER BY sum(l.quantity) DESC, 1 LIMIT 500
     """
 )

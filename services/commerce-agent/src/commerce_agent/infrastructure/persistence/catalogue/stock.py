@@ -150,7 +150,12 @@ class SqlStock(TenantStore):
 
     async def restock(self, order: Order, order_return: Return) -> None:
         for line in sorted(order_return.lines, key=lambda each: order.line(each.line_id).sku):
-            if line.restocked and await self._lock_available(line.variant_id) is not None:
+            is_goods = not order.line(line.line_id).is_custom
+            if (
+                is_goods
+                and line.restocked
+                and await self._lock_available(line.variant_id) is not None
+            ):
                 kind = MovementKind.RETURNED
                 await self._shift(order, order_return, line.variant_id, kind, line.restocked, 0)
                 await self._average_in(order, line.variant_id, line.restocked)
@@ -251,7 +256,8 @@ def _sorted(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
     """
     wanted: Counter[tuple[str, VariantId]] = Counter()
     for line in order.refunds.remaining(order.lines):
-        wanted[line.sku, line.variant_id] += line.quantity
+        if not line.is_custom:
+            wanted[line.sku, line.variant_id] += line.quantity
     return sorted(wanted.items())
 
 

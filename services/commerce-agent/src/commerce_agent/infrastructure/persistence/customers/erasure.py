@@ -93,11 +93,17 @@ _CLEAR_FREE_TEXT: Final = """
         WHERE tenant_id = :tenant AND customer_id = :customer
         RETURNING id
     ), noted AS (
-        UPDATE order_lines SET note = ''
-        WHERE tenant_id = :tenant AND order_id IN (TABLE bought) AND note <> ''
+        UPDATE order_lines SET note = '', name = CASE WHEN custom_id IS NULL THEN name ELSE '-' END
+        WHERE tenant_id = :tenant AND order_id IN (TABLE bought)
+          AND (note <> '' OR custom_id IS NOT NULL)
     ), returned AS (
         UPDATE returns SET answer = '', close_reason = '', photo_ids = '{}', version = version + 1,
-            lines = (SELECT jsonb_agg(each || '{"note": ""}') FROM jsonb_array_elements(lines) each)
+            lines = (SELECT jsonb_agg(each || '{"note": ""}' || CASE WHEN EXISTS (
+                         SELECT FROM order_lines l
+                         WHERE l.tenant_id = :tenant AND l.order_id = returns.order_id
+                           AND l.custom_id = CAST(each ->> 'line_id' AS uuid)
+                     ) THEN jsonb '{"name": "-"}' ELSE '{}' END)
+                     FROM jsonb_array_elements(lines) each)
         WHERE tenant_id = :tenant AND order_id IN (TABLE bought)
     ), spent AS (
         UPDATE expenses SET note = ''

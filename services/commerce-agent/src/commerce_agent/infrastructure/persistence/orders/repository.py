@@ -124,7 +124,7 @@ class SqlOrderRepository(TenantStore):
         has_same_product = exists().where(
             order_lines.c.tenant_id == self._tenant_id,
             order_lines.c.order_id == orders.c.id,
-            order_lines.c.product_id.in_([each.product_id for each in order.lines]),
+            order_lines.c.product_id.in_([each.product_id for each in order.catalogue_lines]),
         )
         query = select(orders.c.id).where(
             orders.c.tenant_id == self._tenant_id,
@@ -250,7 +250,8 @@ class SqlOrderRepository(TenantStore):
                     {
                         "tenant_id": self._tenant_id,
                         "order_id": order.id,
-                        "variant_id": line.variant_id,
+                        "variant_id": None if line.is_custom else line.variant_id,
+                        "custom_id": line.variant_id if line.is_custom else None,
                         "position": position,
                         "product_id": line.product_id,
                         "sku": line.sku,
@@ -393,7 +394,7 @@ def to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Orde
 
 def _to_line(row: Mapping[Any, Any], currency: str) -> OrderLine:
     return OrderLine(
-        variant_id=VariantId(row["variant_id"]),
+        variant_id=VariantId(row["variant_id"] or row["custom_id"]),
         product_id=ProductId(row["product_id"]),
         sku=row["sku"],
         name=row["name"],

@@ -159,7 +159,7 @@ order_lines = Table(
     metadata,
     tenant_id(),
     Column("order_id", UUID, nullable=False),
-    Column("variant_id", UUID, nullable=False),
+    Column("variant_id", UUID),
     Column("position", Integer, nullable=False),
     Column("product_id", UUID, nullable=False),
     Column("sku", Text, nullable=False),
@@ -172,14 +172,18 @@ order_lines = Table(
     Column("saving", BigInteger, nullable=False, server_default=text("0")),
     Column("cost", BigInteger),
     Column("net", BigInteger),
+    Column("custom_id", UUID),
     PrimaryKeyConstraint("tenant_id", "order_id", "position"),
     belongs_to("orders", "order_id"),
     belongs_to("variants", "variant_id"),
+    CheckConstraint("(variant_id IS NULL) <> (custom_id IS NULL)", name="variant_or_custom"),
     CheckConstraint("unit_price >= 0", name="unit_price"),
     CheckConstraint("quantity between 1 and 100000", name="quantity"),
     Index("ix_order_lines_variant", "tenant_id", "variant_id"),
 )
 """Order lines, with the name and price at the time they were added.
+
+A custom line has its id in ``custom_id`` and no ``variant_id``, so no join finds it a variant.
 
 Only the reports read ``cost``, the variant's unit cost when the order was placed, and ``net``, its
 `Share.net`. Orders of earlier releases have neither.

@@ -8,6 +8,8 @@ A fragment that reads ``o`` expects a row of ``sales`` in `order_facts`.
 
 from typing import Final
 
+from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT
+
 LINES: Final = """
     SELECT position, product_id, variant_id, quantity, unit_price, cost, net FROM order_lines
     WHERE tenant_id = :tenant AND order_id = o.id AND o.lines IS NULL
@@ -104,7 +106,7 @@ GOODS_BACK: Final = f"""
 """Running totals of the units of ``o`` that are no longer sold: those in entries or those that
 arrived, whichever are more, so that a return and its refund count once."""
 
-RETURN_FIGURES: Final = """
+RETURN_FIGURES: Final = f"""
     return_figures AS (
         SELECT o.id, r.received_at AS at, f.metric, f.key, l.quantity AS value
         FROM sold o, LATERAL (
@@ -115,6 +117,7 @@ RETURN_FIGURES: Final = """
         LATERAL (VALUES ('returned_products', l.product_id),
                         ('returned_variants', concat_ws(' ', l.product_id, l.variant_id, l.reason)),
                         ('return_reasons', l.reason)) f (metric, key)
+        WHERE l.product_id <> '{CUSTOM_PRODUCT}' OR f.metric = 'return_reasons'
         UNION ALL
         SELECT o.id, o.at, 'units_back', l.product_id, -o.sign * l.quantity
         FROM bills o JOIN sold USING (id), LATERAL (
@@ -123,6 +126,6 @@ RETURN_FIGURES: Final = """
         ) r, jsonb_to_recordset(r.lines) l (product_id text, quantity int8, wanted jsonb)
         WHERE l.wanted ->> 'product_id' = l.product_id
     )
-"""
+"""  # noqa: S608 - constants
 """The figures of the ``sold`` orders' returns, on the day of each parcel's arrival. A replacement
 of the same product takes its units out of ``units_back``, so that they are not sold twice."""

@@ -20,7 +20,13 @@ from commerce_agent.domain.services.orders.corrections import (
     require_correctable,
 )
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
-from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import (
+    CUSTOM_PRODUCT,
+    LineId,
+    OrderId,
+    ProductId,
+    VariantId,
+)
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.text import BadText
@@ -67,18 +73,20 @@ class CorrectionForm(Decision, ItemsForm):
     answers_request: bool = False
     notify: bool = False
 
-    def changes(self) -> list[ItemChange]:
+    def changes(self, currency: str) -> list[ItemChange]:
         """Read the rows. The order's own lines keep their options and notes."""
         return [
             ItemChange(
                 line_id=line_id or None,
                 product_id=item.product_id,
-                variant_id=item.variant_id,
+                variant_id=None if item.is_custom else item.variant_id,
                 quantity=item.quantity,
                 options=None if line_id else tuple(item.options),
                 note=None if line_id else item.note,
+                name=item.name,
+                unit_price=item.unit_price,
             )
-            for line_id, item in zip(self.line, self.rows(), strict=False)
+            for line_id, item in zip(self.line, self.rows(currency), strict=False)
             if line_id or item.quantity
         ]
 
@@ -153,9 +161,13 @@ async def preview(
     order_queries: Service[OrderQueries],
     add_product: ProductId | None = None,
     add: VariantId | None = None,
+    add_custom: bool = False,
 ) -> Response:
     """Draw the rows and the total again, after a change to the form."""
-    order, rows = await order_queries.get(view.tenant_id, order_id), form.changes()
+    order = await order_queries.get(view.tenant_id, order_id)
+    rows = form.changes(order.currency)
+    if add_custom:
+        rows.append(ItemChange(product_id=CUSTOM_PRODUCT, quantity=1))
     if add_product and add:
         rows.append(ItemChange(product_id=add_product, variant_id=add, quantity=1))
     return view.fragment(_PREVIEW, **await _summary(view, order, form, rows))
@@ -169,11 +181,12 @@ async def correct(
     order_queries: Service[OrderQueries],
 ) -> Response:
     order = await order_queries.get(view.tenant_id, order_id)
-    wanted = replace(form.correction(view, order, form.changes()), expected_total=form.total)
+    rows = form.changes(order.currency)
+    wanted = replace(form.correction(view, order, rows), expected_total=form.total)
     try:
         corrected = await _correct(view, order_id, wanted)
     except RecapOutdated:
-        summary = await _summary(view, order, form, form.changes())
+        summary = await _summary(view, order, form, rows)
         summary["problem"] = summary["problem"] or _("Check the new total, then save again.")
         return view.fragment(_PREVIEW, **summary)
     return done(_outcome(corrected), go_to=f"/console/orders/{order_id}")
@@ -253,6 +266,8 @@ def _starting_rows(order: Order) -> list[ItemChange]:
 def _completed(order: Order, item: ItemChange) -> ItemChange:
     lines = order.refunds.remaining(order.lines)
     line = next((each for each in lines if each.id == item.line_id), None)
+    if line and line.is_custom and item.product_id is None:
+        item = replace(item, name=line.name, unit_price=line.unit_price)
     return replace(
         item,
         product_id=item.product_id or (line.product_id if line else None),

@@ -27,12 +27,25 @@ from commerce_agent.domain.value_objects.delivery import (
     Location,
 )
 from commerce_agent.domain.value_objects.deposits import DepositRule
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import (
+    CUSTOM_PRODUCT,
+    CustomerId,
+    OrderId,
+    ProductId,
+    VariantId,
+)
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.orders import DeliveryDetailsForm, details_of
-from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on
+from gateway.interface.console.forms import (
+    FieldError,
+    FormModel,
+    Search,
+    done,
+    errors_on,
+    parse_money,
+)
 from gateway.interface.console.orders.actions import send_payment_link, visible_chat
 from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
 from gateway.interface.console.pricing.fields import AdjustmentForm
@@ -62,12 +75,19 @@ class ItemsForm(FormModel):
     option: list[Json[tuple[int, str, str]] | Literal[""]] = []
     """Row, group and choice; empty where nothing is chosen."""
     line_note: list[Annotated[str, Field(max_length=limits.LINE_NOTE)]] = []
+    item_name: list[Annotated[str, Field(max_length=limits.NAME)]] = []
+    item_price: list[Annotated[str, Field(max_length=limits.AMOUNT)]] = []
+    """With ``item_name``, one for each custom row."""
 
-    def rows(self) -> list[OrderItem]:
+    def rows(self, currency: str) -> list[OrderItem]:
+        """Raises `FieldError`."""
+        typed = zip(self.item_name, self.item_price, strict=False)
         rows = zip(self.product, self.variant, self.quantity, strict=False)
         notes, chosen = dict(enumerate(self.line_note)), [each for each in self.option if each]
         return [
-            OrderItem(
+            _custom_item(*next(typed, ("", "")), quantity, currency)
+            if product_id == CUSTOM_PRODUCT
+            else OrderItem(
                 product_id=product_id,
                 variant_id=variant_id,
                 quantity=quantity,
@@ -77,8 +97,13 @@ class ItemsForm(FormModel):
             for row, (product_id, variant_id, quantity) in enumerate(rows)
         ]
 
-    def items(self) -> list[OrderItem]:
-        return [each for each in self.rows() if each.quantity]
+    def items(self, currency: str) -> list[OrderItem]:
+        return [each for each in self.rows(currency) if each.quantity]
+
+
+def _custom_item(name: str, price: str, quantity: int, currency: str) -> OrderItem:
+    unit_price = parse_money("item_price", price, currency) if price else None
+    return OrderItem(name=name, unit_price=unit_price, quantity=quantity)
 
 
 class OrderForm(ItemsForm, AdjustmentForm, DeliveryDetailsForm):
@@ -222,23 +247,26 @@ async def preview(
     form: Annotated[OrderForm, Form()],
     add_product: ProductId | None = None,
     add: VariantId | None = None,
+    add_custom: bool = False,
     remove_row: int | None = None,
 ) -> Response:
     """Draw the lines and the total again, after a change to the form."""
-    items = [each for row, each in enumerate(form.items()) if row != remove_row]
+    items = [each for row, each in enumerate(form.items(view.shop.currency)) if row != remove_row]
     if add_product and add:
         items = _with_one_more(items, add_product, add)
+    if add_custom:
+        items.append(OrderItem(quantity=1))
     summary = await _summary(view, form, items)
     return view.fragment("console/orders/preview.html", **summary)
 
 
 @router.post("")
 async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Response:
-    if not form.items():
+    if not (items := form.items(view.shop.currency)):
         raise FieldError("", _("Add at least one product."))
     new = NewOrder(
         customer_id=form.customer,
-        items=form.items(),
+        items=items,
         delivery=form.delivery(),
         note=form.note,
         replaces=form.replaces,
@@ -327,7 +355,7 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
     product_ids = list({each.product_id for each in items})
     products = await view.product_queries.get_many(view.tenant_id, product_ids)
     variants = {variant.id: (each, variant) for each in products for variant in each.variants}
-    items = [each for each in items if each.variant_id in variants]
+    items = [each for each in items if each.is_custom or each.variant_id in variants]
     quote, offer, problem = None, None, ""
     if items:
         # A flat fee needs no address, which may not be typed yet.
@@ -352,8 +380,11 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
     units = Counter[VariantId]()
     for item in items:
         units[item.variant_id] += item.quantity
-    lines = []
+    lines: list[Line | OrderItem] = []
     for item in items:
+        if item.is_custom:
+            lines.append(item)
+            continue
         product, variant = variants[item.variant_id]
         held = replaced.units_of(variant.id) if replaced and not replaced.is_test else 0
         lines.append(Line(product, variant, item, units[variant.id], variant.stock + held))

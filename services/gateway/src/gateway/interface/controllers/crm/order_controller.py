@@ -32,6 +32,7 @@ from gateway.interface.schemas.common import (
 from gateway.interface.schemas.orders import (
     Cancellation,
     Confirmation,
+    CustomItemAdd,
     DeliveryBody,
     ItemAdd,
     ItemQuantity,
@@ -160,6 +161,18 @@ async def add_order_item(
     )
 
 
+@router.post("/{order_id}/custom-items", response_model=OrderResponse, responses=errors(409))
+async def add_custom_order_item(
+    order_id: OrderId, body: CustomItemAdd, tenant: Writer, orders: Service[OrderService]
+) -> Order:
+    """Add an item with its own name and price to a draft order.
+
+    The quantity is added to the line with the same name and price, if there is one. Returns 409
+    `order_not_open` and 422 `bad_quantity` as adding a product does.
+    """
+    return await orders.add(tenant, order_id, body.item())
+
+
 @router.put("/{order_id}/items/{variant_id}", response_model=OrderResponse, responses=errors(409))
 async def set_order_item(
     order_id: OrderId,
@@ -168,17 +181,24 @@ async def set_order_item(
     tenant: Writer,
     orders: Service[OrderService],
 ) -> Order:
-    """Set the quantity of a line in a draft order, and optionally its options and note.
+    """Set the quantity of a line in a draft order, and optionally its other values.
 
     The path takes a line's `id`, or the id of a variant on only one line (else 409 `which_line`).
     Returns 404 `order_line_not_found` if the item is not in the order, 409 `order_not_open` if the
     order can no longer be edited and 422 `bad_quantity` for a quantity outside the shop's limit.
     """
-    if not body.quantity or (body.options is None and body.note is None):
+    if not body.quantity or not body.model_dump(exclude={"quantity"}, exclude_none=True):
         return await orders.set_quantity(tenant, order_id, variant_id, body.quantity)
     options = None if body.options is None else [each.request() for each in body.options]
     return await orders.exchange(
-        tenant, order_id, variant_id, quantity=body.quantity, options=options, note=body.note
+        tenant,
+        order_id,
+        variant_id,
+        quantity=body.quantity,
+        options=options,
+        note=body.note,
+        name=body.name,
+        unit_price=body.price(),
     )
 
 

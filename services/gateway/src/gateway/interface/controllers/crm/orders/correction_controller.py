@@ -25,7 +25,7 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.order_responses import order_response
 from gateway.interface.schemas.common import ExpectedVersion, MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.options import Options
-from gateway.interface.schemas.orders import LocationBody, OrderResponse
+from gateway.interface.schemas.orders import CustomItemChange, LocationBody, OrderResponse
 from gateway.interface.schemas.pricing import ShippingFeeBody, minor_units
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
@@ -90,8 +90,8 @@ class RecipientBody(CorrectionTerms):
         )
 
 
-class ItemChangeBody(RequestBody):
-    """The new content of the line `line_id`, or else an item to add."""
+class ItemChangeBody(CustomItemChange):
+    """The new content of the line `line_id`, or else a variant or a custom line to add."""
 
     line_id: LineId | None = None
     product_id: ProductId | None = Field(default=None, description="By default the line's.")
@@ -104,7 +104,7 @@ class ItemChangeBody(RequestBody):
 
     def change(self) -> ItemChange:
         options = None if self.options is None else tuple(each.request() for each in self.options)
-        return ItemChange(**self.model_dump(exclude={"options"}), options=options)
+        return self.build(ItemChange, options=options, unit_price=self.price())
 
 
 class CorrectionBody(RecipientBody):
