@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from tests.mutants.callback_mutants import CALLBACKS
+from tests.mutants.custom_line_mutants import CUSTOM_LINES
 from tests.mutants.delivery_mutants import SHIPPING
 from tests.mutants.deposit_mutants import DEPOSITS
 from tests.mutants.edge_mutants import DOORS, TENANCY
@@ -37,6 +38,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Deposits", DEPOSITS),
     ("Order terms", PRICING),
     ("Sale prices", SALES),
+    ("Custom lines", CUSTOM_LINES),
     ("Returns", RETURNS),
     ("Order stages", STAGES),
     ("Delivery", SHIPPING),

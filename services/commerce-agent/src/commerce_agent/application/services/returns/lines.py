@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from commerce_agent.application.services.order_terms import products_in, terms_of, todays_sheet
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.entities.order_return import (
     BadReturn,
     NotReturnable,
@@ -57,6 +57,7 @@ async def request_lines(
         if item.quantity > left.get(line.id, 0):
             raise NotReturnable(sku=line.sku, left=left.get(line.id, 0))
         if item.wanted_variant_id is not None:
+            _require_exchangeable(line)
             product = await uow.products.get(item.wanted_product_id or line.product_id)
             prices = prices or await _prices(uow, order)
             wanted = prices.wanted(line, product, item.wanted_variant_id)
@@ -90,11 +91,12 @@ async def repriced_lines(
     repriced, prices = [], None
     for each in lines:
         variant_id = changes.get(each.line_id, each.wanted.variant_id if each.wanted else None)
-        product = await uow.products.get(each.product_id)
-        if each.wanted and all(variant.id != variant_id for variant in product.variants):
-            product = await uow.products.get(each.wanted.product_id)
         wanted, price = None, unit_prices.get(each.line_id)
         if variant_id:
+            _require_exchangeable(order.line(each.line_id))
+            product = await uow.products.get(each.product_id)
+            if each.wanted and all(variant.id != variant_id for variant in product.variants):
+                product = await uow.products.get(each.wanted.product_id)
             prices = prices or await _prices(uow, order)
             wanted = prices.wanted(order.line(each.line_id), product, variant_id)
         if price is not None:
@@ -130,6 +132,11 @@ async def price_lines(
         hours = opening_hours(tenant.business_hours, tenant.profile.hours)
         draft.ready = ready_day(draft, prices.products, hours, at=at)
     return replace(amounts, deducted=min(amounts.credit, order.amount_due.amount)), draft
+
+
+def _require_exchangeable(line: OrderLine) -> None:
+    if line.is_custom:
+        raise BadReturn("An item that is not in the catalogue cannot be exchanged.")
 
 
 async def _prices(
