@@ -3,6 +3,8 @@
 The table "Payment outcomes" in docs/payments.md names these tests.
 """
 
+from collections import Counter
+from datetime import date
 from itertools import permutations
 from typing import Any
 
@@ -10,8 +12,10 @@ import asyncpg
 import pytest
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
+from commerce_agent.application.services.reports.figures import GrossProfitRow, Sums
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
+from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from shared.kernel.money import Money
 from tests.support import rows
 from tests.support.commerce.payments.shop import PRICE, PaymentEnv, an_account
@@ -260,6 +264,27 @@ async def test_settlement_then_deny_takes_the_order_back(payment_env: PaymentEnv
     assert await payment_env.standing(order) == ("refunded", 10, 0)
     assert await payment_env.money() == {}
     assert await payment_env.tickets() == ["reversed"]
+
+
+@pytest.mark.parametrize(("is_shipped", "lost"), [(False, 0), (True, 80_000)])
+async def test_a_reversed_sale_costs_the_goods_that_have_left(
+    payment_env: PaymentEnv, is_shipped: bool, lost: int
+) -> None:
+    await payment_env.db.execute("UPDATE variants SET cost = 40000")
+    (order, payment), tenant = await payment_env.started(), payment_env.tenant_id
+    payment_env.provider.pay(payment.reference)
+    await payment_env.checks.check(tenant, payment.id)
+    if is_shipped:
+        await payment_env.orders.ship(tenant, order.id)
+
+    payment_env.provider.say(payment.reference, _S.FAILED)
+    await payment_env.checks.check(tenant, payment.id)
+
+    sums: Sums = Counter()
+    for each in (await SqlReportTotals(payment_env.database).figures(tenant, [order.id]))[order.id]:
+        sums[each.metric, each.key] += each.value
+    profit = GrossProfitRow.of(date.min, sums, "IDR")
+    assert (profit.gross_profit.amount, profit.net_profit.amount) == (0, -lost)
 
 
 async def test_a_reversal_that_nobody_told_is_found(payment_env: PaymentEnv) -> None:
