@@ -15,6 +15,7 @@ from tests.mutants.provider_mutants import PROVIDERS
 from tests.mutants.queue_mutants import QUEUE
 from tests.mutants.receipt_mutants import RECEIPTS
 from tests.mutants.refund_mutants import REFUNDS
+from tests.mutants.report_mutants import PROFIT
 from tests.mutants.retention_mutants import RETENTION
 from tests.mutants.return_mutants import RETURNS
 from tests.mutants.sale_mutants import SALES
@@ -41,6 +42,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Custom lines", CUSTOM_LINES),
     ("Returns", RETURNS),
     ("Order stages", STAGES),
+    ("Profit", PROFIT),
     ("Delivery", SHIPPING),
     ("Custom tools", CUSTOM_TOOLS),
     ("Retention", RETENTION),
