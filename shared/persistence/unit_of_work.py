@@ -50,6 +50,7 @@ class Transaction:
     """
 
     connection: AsyncConnection
+    _scope: AbstractAsyncContextManager[AsyncConnection]
 
     def __init__(self, database: Database, tenant_id: TenantId) -> None:
         self.tenant_id = tenant_id
