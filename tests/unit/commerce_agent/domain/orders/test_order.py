@@ -1,6 +1,7 @@
 """The `Order` entity."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -202,6 +203,16 @@ def test_the_total_is_lines_and_fees() -> None:
         Charge(ChargeKind.SERVICE, Money(1_000, "IDR")),
     )
     assert order.total == Money(63_000, "IDR")
+
+
+def test_the_largest_sums_are_exact() -> None:
+    product = a_product("KS-1")
+    product.set_price(product.variants[0].id, Money(999_999_999_999, "IDR"), at=AT)
+
+    order = a_draft(product, quantity=1)
+    order.lines = (replace(order.lines[0], quantity=99_999),)  # as an earlier release allowed
+
+    assert order.subtotal.amount == 99_998_999_999_900_001
 
 
 def test_a_basket_cannot_exceed_a_trillion() -> None:
