@@ -107,6 +107,23 @@ async def test_the_surplus_of_a_correction_can_exceed_the_receipt(store):
     assert await store.state(order) == ("paid", 112_000, 0)
 
 
+async def test_what_an_earlier_lowered_refund_left_still_adds_up(store):
+    order, _ = await store.remitted()
+    await store.post(f"/orders/{order['id']}/refund", amount=86_286)
+    await store.db.execute(
+        "UPDATE orders SET refunds = jsonb_set(refunds, '{done,0,shares}',"
+        """ '[{"item": "1", "quantity": 1, "net": 86286, "service": 0, "tax": 0}]')"""
+        " WHERE tenant_id = $1",
+        store.shop.id,
+    )
+
+    await store.post(f"/orders/{order['id']}/refund", shipping=True)
+    await store.post(f"/orders/{order['id']}/refund")
+
+    assert [each[1] for each in await store.cash()] == [96_640, -86_286, -12_000, -13_714]
+    assert await store.state(order) == ("refunded", 0, 0)
+
+
 async def test_a_fee_that_only_its_order_names_counts_too(store):
     order, _ = await store.remitted()
     await store.db.execute(
