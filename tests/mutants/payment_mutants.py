@@ -153,7 +153,7 @@ MONEY = (
         name="lines-not-summed",
         breaks="an item added twice is reserved and charged only once",
         file=f"{AGENT}/domain/entities/orders/basket.py",
-        old="return self.set_quantity(existing.id, existing.quantity + quantity,",
+        old="return self.set_quantity(existing.id, units,",
         new="return self.set_quantity(existing.id, quantity,",
         tests=(
             "tests/unit/commerce_agent/domain/orders/test_order.py"

@@ -89,7 +89,7 @@ class MoneyAmount(BaseModel):
 
     @model_validator(mode="wrap")
     @classmethod
-    def _show_any_money(cls, value: object, validate: ModelWrapValidatorHandler[Self]) -> Self:
+    def _show_any_money(cls, value: object, validate: ModelWrapValidatorHandler[Self]) -> BaseModel:
         """Limit only input: an earlier release stored larger orders, and sums have no limit."""
         if isinstance(value, Money):
             return cls.model_construct(amount=value.amount, currency=value.currency)

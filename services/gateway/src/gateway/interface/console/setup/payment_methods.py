@@ -8,7 +8,6 @@ from typing import Annotated, Final, Literal
 from fastapi import Form, Response, UploadFile
 from pydantic import Field
 
-from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.deposits import (
     MAX_DUE_DAYS,
@@ -28,7 +27,6 @@ from commerce_agent.domain.value_objects.payments import (
 )
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.application.services.product_images import InvalidProductImage
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
@@ -75,7 +73,7 @@ class MethodsForm(FormModel):
 
 
 @router.get("")
-async def methods_page(view: CurrentView, products: Service[ProductQueries]) -> Response:
+async def methods_page(view: CurrentView) -> Response:
     settings = await view.payment_settings.get(view.tenant_id)
     accounts = await view.payment_accounts.list(view.tenant_id)
     provider = next((each for each in accounts if each.is_default), None)
@@ -85,7 +83,7 @@ async def methods_page(view: CurrentView, products: Service[ProductQueries]) -> 
         "console/setup/payment_methods.html",
         settings=settings,
         deposit=deposit_input(settings.deposits.rule, view.shop.currency),
-        deposit_scope=await _deposit_scope(view, products, settings.deposits),
+        deposit_scope=await _deposit_scope(view, settings.deposits),
         provider=provider,
         provider_accounts=[each for each in accounts if each.provider in _PROVIDERS],
         webhook_of=view.addresses.payment_webhook,
@@ -165,10 +163,10 @@ async def _qris_image(view: View, form: MethodsForm) -> str:
         return await view.pictures.save(view.tenant_id, await upload.read())
 
 
-async def _deposit_scope(view: View, products: ProductQueries, terms: DepositSettings) -> str:
+async def _deposit_scope(view: View, terms: DepositSettings) -> str:
     """Return the saved choice, or propose made-to-order products to a shop that has any."""
     if terms.rule is None:
-        is_limited = await products.has_made_to_order(view.tenant_id)
+        is_limited = await view.product_queries.has_made_to_order(view.tenant_id)
     else:
         is_limited = terms.made_to_order_only
     return "made_to_order" if is_limited else "all"
