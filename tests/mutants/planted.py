@@ -7,6 +7,7 @@ from tests.mutants.custom_line_mutants import CUSTOM_LINES
 from tests.mutants.delivery_mutants import SHIPPING
 from tests.mutants.deposit_mutants import DEPOSITS
 from tests.mutants.edge_mutants import DOORS, TENANCY
+from tests.mutants.expense_mutants import EXPENSES
 from tests.mutants.job_mutants import JOBS
 from tests.mutants.mutant import Mutant
 from tests.mutants.payment_mutants import MONEY
@@ -35,6 +36,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Money and stock", MONEY),
     ("Receipts and books", RECEIPTS),
     ("Refunds", REFUNDS),
+    ("Expenses", EXPENSES),
     ("Vouchers", DISCOUNTS),
     ("Deposits", DEPOSITS),
     ("Order terms", PRICING),
