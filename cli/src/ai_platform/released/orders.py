@@ -4,12 +4,11 @@ from commerce_agent.application.ports.turns.shop_agent import Effect
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import CustomerId, ProductId, VariantId
-from commerce_agent.infrastructure.persistence.orders import tables
 from commerce_agent.infrastructure.persistence.orders.repository import SqlOrderRepository
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.ids import TenantId
 
-AWAITS_CASH = tables.orders.c.awaits_cash
+AWAITS_CASH = orders.c.awaits_cash
 
 
 async def put_in_basket(

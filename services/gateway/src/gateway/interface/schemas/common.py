@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Container
-from typing import Annotated, Any, ClassVar, Generic, Literal, Self, TypeVar
+from typing import Annotated, Any, ClassVar, Generic, Literal, Self, TypeVar, cast
 
 from fastapi import Depends, Header, Query, Response
 from pydantic import (
@@ -89,10 +89,10 @@ class MoneyAmount(BaseModel):
 
     @model_validator(mode="wrap")
     @classmethod
-    def _show_any_money(cls, value: object, validate: ModelWrapValidatorHandler[Self]) -> BaseModel:
+    def _show_any_money(cls, value: object, validate: ModelWrapValidatorHandler[Self]) -> Self:
         """Limit only input: an earlier release stored larger orders, and sums have no limit."""
         if isinstance(value, Money):
-            return cls.model_construct(amount=value.amount, currency=value.currency)
+            return cast(Self, cls.model_construct(amount=value.amount, currency=value.currency))
         return validate(value)
 
     def money(self) -> Money:
