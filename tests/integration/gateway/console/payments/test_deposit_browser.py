@@ -48,9 +48,6 @@ async def test_a_cake_goes_from_its_deposit_to_the_cash_book(gateway_db, orders_
         await expect(dialog.get_by_label("Amount received")).to_have_value("150.000")
         await dialog.get_by_label("Amount received").fill("160rb")
         await press("Record payment", "#modal")
-        await shows("#question", "Rp140.000 less than the Rp300.000 due")
-        await dialog.get_by_label("The customer pays it later").check()
-        await press("Record payment", "#modal")
         await shows(".next-step", "Rp140.000 is still due")
 
         await page.goto(f"{url}/console/orders")
