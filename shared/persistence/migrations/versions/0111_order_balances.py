@@ -19,8 +19,8 @@ _FILL = """
     UPDATE orders SET derived_version = version, derived_paid = paid,
         (due_now, outstanding, is_on_credit, awaits_cash, awaits_remittance, holds_stock) = (
         SELECT CASE WHEN fulfilment_status = 'unfulfilled' AND NOT collect_later
-                         AND rest_asked_at IS NULL AND deposit > paid
-                    THEN least(deposit - paid, unpaid) ELSE unpaid END,
+                         AND rest_asked_at IS NULL AND deposit > total - unpaid
+                    THEN least(deposit - (total - unpaid), unpaid) ELSE unpaid END,
                unpaid,
                status = 'confirmed' AND NOT is_collected
                    AND (paid > 0 OR collect_later OR has_left AND NOT is_cash),

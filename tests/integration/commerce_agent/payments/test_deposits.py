@@ -14,6 +14,7 @@ from commerce_agent.application.services.payments.methods import PaymentSettings
 from commerce_agent.domain.entities.orders.errors import RestUnpaid
 from commerce_agent.domain.services.customer_texts.orders import order_text, recap_text
 from commerce_agent.domain.services.orders.guards import CannotRequestRest
+from commerce_agent.domain.services.payments.deposits import dues_of
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.orders.receivables import SqlReceivableQueries
@@ -31,7 +32,7 @@ async def ask_half(shop):
     return deposits
 
 
-async def pay(shop, order, amount):
+async def pay(shop, order, amount, **options):
     return await service(shop).record(
         shop.tenant_id,
         order.id,
@@ -39,6 +40,7 @@ async def pay(shop, order, amount):
         amount=Money(amount, "IDR"),
         actor="Dewi",
         allow_partial=True,
+        **options,
     )
 
 
@@ -81,6 +83,16 @@ async def test_a_link_asks_for_the_deposit_and_then_for_the_rest(shop):
         await passes(shop, days=1)
 
     assert (await reload(shop, order)).status == "paid"
+
+
+async def test_a_banks_fee_is_no_missing_part_of_the_deposit(shop):
+    await ask_half(shop)
+    order = await placed(shop, "bank_transfer")
+
+    await pay(shop, order, 62_500, fee=Money(2_500, "IDR"))
+
+    order = await reload(shop, order)
+    assert dues_of(order) == (65_000, 65_000, 65_000)
 
 
 async def test_the_rest_is_asked_for_once_and_reported_when_overdue(shop):

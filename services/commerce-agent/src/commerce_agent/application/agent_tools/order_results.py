@@ -73,7 +73,7 @@ def order_fact(order: Order) -> OrderFact:
         amounts=tuple(_amounts(order)),
         tracking=order.tracking,
         unpaid_progress=order.unpaid_progress,
-        part_paid=order.paid if order.is_part_paid else 0,
+        part_paid=order.gross_paid if order.is_part_paid else 0,
     )
 
 

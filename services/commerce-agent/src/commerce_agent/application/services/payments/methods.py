@@ -143,7 +143,7 @@ async def direct_methods(uow: UnitOfWork, order: Order) -> list[PaymentMethod]:
     if order.delivery is None:
         return []
     choices = await _choices(
-        uow, order, _total_before_payment(order), needs_deposit=order.deposit > order.paid
+        uow, order, _total_before_payment(order), needs_deposit=order.missing_deposit.amount > 0
     )
     return [each for each in choices.available if not each.needs_provider]
 

@@ -21,7 +21,6 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail
-from shared.kernel.money import Money
 
 
 class Fulfilment(Settlement):
@@ -46,12 +45,8 @@ class Fulfilment(Settlement):
     @property
     def lacks_deposit(self) -> bool:
         """True if the goods stay in the shop because their deposit has not come."""
-        is_unpaid = self.status is OrderStatus.CONFIRMED and self.settled < self.deposit
+        is_unpaid = self.status is OrderStatus.CONFIRMED and self.missing_deposit.amount > 0
         return is_unpaid and self.is_in_shop and not self.collect_later
-
-    @property
-    def missing_deposit(self) -> Money:
-        return Money(max(self.deposit - self.settled, 0), self.currency)
 
     @property
     def waiting_request(self) -> CorrectionRequest | None:

@@ -141,6 +141,10 @@ class Settlement(OrderState):
         return self.outstanding if is_owed else Money(0, self.currency)
 
     @property
+    def missing_deposit(self) -> Money:
+        return Money(max(self.deposit - self.settled, 0), self.currency)
+
+    @property
     def is_deposit_due(self) -> bool:
         """True if less than all that is outstanding is asked for next."""
         return self.due_now != self.outstanding
@@ -150,8 +154,8 @@ class Settlement(OrderState):
         """The next payment: the unpaid part of the deposit, or else all that is outstanding."""
         is_started = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
         is_deposit_next = not (is_started or self.collect_later or self.rest_asked_at)
-        if is_deposit_next and 0 < self.deposit - self.paid < self.outstanding.amount:
-            return Money(self.deposit - self.paid, self.currency)
+        if is_deposit_next and 0 < self.missing_deposit.amount < self.outstanding.amount:
+            return self.missing_deposit
         return self.outstanding
 
     def hold_until(self, until: datetime, *, at: datetime) -> None:

@@ -77,7 +77,8 @@ def payment_text(order: Order, payments: Sequence[Payment], language: str) -> st
     elif is_being_confirmed(order, payments):
         sentences.append(words["unconfirmed"].format(number=order.number))
     elif order.is_part_paid:
-        paid, due = (format_money(each, language) for each in (order.amount_paid, order.amount_due))
+        paid = format_money(Money(order.gross_paid, order.currency), language)
+        due = format_money(order.amount_due, language)
         sentences.append(words["part_paid"].format(number=order.number, paid=paid, due=due))
     elif not (unpaid and unapplied):
         sentences.append(words[_state(order, payments)].format(number=order.number))

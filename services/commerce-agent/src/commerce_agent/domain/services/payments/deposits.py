@@ -28,7 +28,9 @@ def dues_of(order: Order) -> Dues:
     """Return what is paid and what is due. A change counts the money of its original."""
     carried = order.adjustments.carried if order.is_open else 0
     return Dues(
-        order.paid + carried, order.due_now.amount - carried, order.outstanding.amount - carried
+        order.gross_paid + carried,
+        order.due_now.amount - carried,
+        order.outstanding.amount - carried,
     )
 
 
