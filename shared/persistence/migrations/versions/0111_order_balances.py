@@ -11,12 +11,15 @@ _COLUMNS = {
     "is_on_credit": "boolean DEFAULT false",
     "awaits_cash": "boolean DEFAULT false",
     "awaits_remittance": "boolean DEFAULT false",
+    "awaits_deposit": "boolean DEFAULT false",
     "holds_stock": "boolean DEFAULT false",
     "derived_paid": "bigint DEFAULT 0",
     "derived_version": "integer DEFAULT 0",
 }
+# An order that may await its deposit stays stale, so that the sweep asks the entity.
 _FILL = """
-    UPDATE orders SET derived_version = version, derived_paid = paid,
+    UPDATE orders SET derived_paid = paid,
+        derived_version = CASE WHEN status = 'confirmed' AND deposit > paid THEN 0 ELSE version END,
         (due_now, outstanding, is_on_credit, awaits_cash, awaits_remittance, holds_stock) = (
         SELECT CASE WHEN fulfilment_status = 'unfulfilled' AND NOT collect_later
                          AND rest_asked_at IS NULL AND deposit > total - unpaid
