@@ -75,9 +75,8 @@ async def test_an_expense_leaves_its_account_once_and_is_reversed_once(store):
     assert amounts == [500_000, -500_000, -15_000, 110_000]
     assert [each["expense"]["can_reverse"] for each in page["data"]] == [False, False, True]
     assert len((await book(store, "?kind=receipt"))["data"]) == 1
-    listed = await store.must("GET", "/expenses?category=rent&limit=1")
-    more = await store.must("GET", f"/expenses?category=rent&cursor={listed['next_cursor']}")
-    assert listed["data"] + more["data"] == [reversal, rent]
+    listed = (await book(store, "?kind=expense"))["data"]
+    assert [each["id"] for each in listed] == [reversal["id"], rent["id"], first["id"]]
     log = await store.must("GET", f"/audit-log?category=payments&subject_id={rent['id']}")
     assert [each["action"] for each in log["data"]] == ["expense.reversed", "expense.recorded"]
 
@@ -110,8 +109,8 @@ async def test_a_bookings_charge_follows_its_price_and_ends_with_it(store):
     assert await grouped(store, "category", "expenses") == {"shipping": 26_000}
 
     await store.move(shipment, "cancelled")
-    entries = (await store.must("GET", "/expenses"))["data"]
-    assert [each["amount"]["amount"] for each in entries] == [-26_000, 6_000, 20_000]
+    entries = (await book(store, "?kind=expense"))["data"]
+    assert [each["amount"]["amount"] for each in entries] == [26_000, -6_000, -20_000]
     refused = await store.api.ask("POST", f"/expenses/{entries[-1]['id']}/reverse")
     is_problem(refused, 409, "expense_not_reversible")
 
@@ -159,7 +158,6 @@ async def test_cashiers_of_one_name_keep_their_own_entries(store):
     assert balances == {str(first): 101_000, str(second): -2_000}
     assert len((await book(store, headers=hers))["data"]) == 2
     assert len((await book(store, f"?member_id={first}", theirs))["data"]) == 1
-    assert len((await store.api.ask("GET", "/expenses", headers=theirs)).json()["data"]) == 1
 
     path = f"/expenses/{expense['id']}/reverse"
     is_problem(await store.api.ask("POST", path, headers=theirs), 403, "scope_missing")

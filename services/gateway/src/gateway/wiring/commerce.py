@@ -58,7 +58,6 @@ from commerce_agent.infrastructure.persistence.customers.queries import (
     SqlCustomerQueries,
     SqlCustomerTimeline,
 )
-from commerce_agent.infrastructure.persistence.expenses.queries import SqlExpenseQueries
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.knowledge.search import SqlKnowledgeIndex
@@ -162,7 +161,6 @@ def build_commerce(resources: Resources) -> CommerceServices:
             SqlReportTotals(database), SqlTenantQueries(database), products, files, utc_now
         ),
         expenses=ExpenseService(uow),
-        expense_queries=SqlExpenseQueries(database),
         cash_book=CashBookService(
             SqlCashBookQueries(database), SqlTenantQueries(database), files, utc_now
         ),

@@ -90,7 +90,6 @@ from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
 from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerTimeline
-from commerce_agent.infrastructure.persistence.expenses.queries import SqlExpenseQueries
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
@@ -304,7 +303,6 @@ class CommerceServices:
     reports: ReportService
     cash_book: CashBookService
     expenses: ExpenseService
-    expense_queries: SqlExpenseQueries
     customer_timeline: SqlCustomerTimeline
     import_wizard: ImportWizard
 

@@ -7,14 +7,15 @@ from datetime import UTC, date, datetime, timedelta
 from typing import Final
 from uuid import UUID
 
-from sqlalchemy import select, text
+from sqlalchemy import Date, cast, func, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.reports import AxisTotal, DayTotal, Metric, OrderFigure
+from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.reports.period import Period, next_month
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
-from commerce_agent.infrastructure.persistence.expenses.queries import expenses_by_day
+from commerce_agent.infrastructure.persistence.expenses.tables import expenses
 from commerce_agent.infrastructure.persistence.reports.facts import CHANGED, FACTS
 from commerce_agent.infrastructure.persistence.reports.order_facts import (
     ORDER_FIGURES,
@@ -204,10 +205,16 @@ class SqlReportTotals(SqlQueries):
     async def expenses_by_day(
         self, tenant_id: TenantId, period: Period, zone: str
     ) -> Sequence[DayTotal]:
-        query = expenses_by_day(tenant_id, *bounds(period, zone), zone)
+        spent = expenses.c
+        day = cast(func.timezone(zone, spent.created_at), Date).label("day")
+        query = select(day, spent.currency, func.sum(spent.amount)).where(
+            spent.tenant_id == tenant_id,
+            spent.created_at.between(*bounds(period, zone)),
+            spent.category.in_([each for each in ExpenseCategory if each.lowers_profit]),
+        )
         async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(query)
-        return [DayTotal(day, Metric.EXPENSES, currency, amount) for day, currency, amount in rows]
+            rows = await tx.connection.execute(query.group_by("day", spent.currency))
+        return [DayTotal(on, Metric.EXPENSES, currency, int(total)) for on, currency, total in rows]
 
     async def by_key(
         self,

@@ -91,7 +91,7 @@ async def download_booked_orders(
     return sheet_download(content, f"orders-{book.period.first}-{book.period.last}", form)
 
 
-class CashBookReader(PathTenant):
+class _Reader(PathTenant):
     """Also admits a member who takes cash."""
 
     async def __call__(self, tenant_id: str, request: Request) -> TenantId:
@@ -109,7 +109,7 @@ class CashBookReader(PathTenant):
 async def get_cash_book(
     request: Request,
     caller: CurrentCaller,
-    tenant: Annotated[TenantId, Depends(CashBookReader(Scope.REPORTS_READ))],
+    tenant: Annotated[TenantId, Depends(_Reader(Scope.REPORTS_READ))],
     books: Service[CashBookService],
     first: FirstDay = None,
     last: LastDay = None,

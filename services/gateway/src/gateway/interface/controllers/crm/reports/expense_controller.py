@@ -7,29 +7,17 @@ from uuid import UUID
 from fastapi import APIRouter, Depends
 from pydantic import Field
 
-from commerce_agent.application.ports.cash_book import CashBookFilter
 from commerce_agent.application.services.expenses import ExpenseService
-from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.entities.expense import Expense, ExpenseCategory, ExpenseSource
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from commerce_agent.infrastructure.persistence.expenses.queries import SqlExpenseQueries
 from gateway.crm.dependencies import Collector, CurrentCaller, Service
 from gateway.domain.entities.api_key import Caller, Right, Scope
-from gateway.interface.controllers.crm.reports.cash_book_controller import (
-    CashBookReader,
-    FirstDay,
-    LastDay,
-    visible_to,
-)
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
-    Cursor,
-    Limit,
     MoneyAmount,
-    PageOf,
     RequestBody,
     ResponseBody,
     from_attributes,
@@ -118,28 +106,6 @@ async def record_expense(
     details = body.model_dump(exclude={"amount"})
     expense = await expenses.record(tenant, body.amount.money(), actor=caller.name, **details)
     return ExpenseResponse.of(expense)
-
-
-@router.get("")
-async def list_expenses(
-    tenant: Annotated[TenantId, Depends(CashBookReader(Scope.REPORTS_READ))],
-    caller: CurrentCaller,
-    books: Service[CashBookService],
-    queries: Service[SqlExpenseQueries],
-    first: FirstDay = None,
-    last: LastDay = None,
-    category: ExpenseCategory | None = None,
-    order_id: OrderId | None = None,
-    limit: Limit = 50,
-    cursor: Cursor = None,
-) -> PageOf[ExpenseResponse]:
-    """List a period's expenses, newest first. A cashier gets only their own."""
-    book = await books.open(tenant, first, last, visible_to(caller, CashBookFilter()))
-    wanted = {"category": category, "order_id": order_id, "member_id": book.which.member_id}
-    page = await queries.list(
-        tenant, book.period, book.shop.timezone, limit=limit, cursor=cursor, **wanted
-    )
-    return PageOf(data=[*map(ExpenseResponse.of, page.data)], next_cursor=page.next_cursor)
 
 
 @router.post("/{expense_id}/reverse", responses=errors(409))
