@@ -21,7 +21,7 @@ from commerce_agent.domain.entities.orders.line import (
     OrderLine,
     PriceChange,
 )
-from commerce_agent.domain.entities.orders.write_off import WriteOff, WriteOffKind
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
     OrderCorrected,
@@ -157,11 +157,8 @@ class Order(Basket, Fulfilment):
         if self.is_on_credit:
             self._start_credit(at, term)
         surplus = max(self.settled - self.total.amount, 0)
-        if waived := min(surplus, self.written_off_as(WriteOffKind.WAIVED)):
-            entry = WriteOff(
-                kind=WriteOffKind.WAIVED, amount=-waived, reason="", actor=actor, at=at
-            )
-            self.write_offs += (entry,)
+        waived = min(surplus, self.written_off_as(WriteOffKind.WAIVED))
+        self._take_back(WriteOffKind.WAIVED, waived, at, actor)
         self._record(
             OrderCorrected(
                 **self._event_fields(at),

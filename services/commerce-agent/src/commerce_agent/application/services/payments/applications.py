@@ -70,6 +70,14 @@ async def complete_sale(
             await uow.tx.enqueue(check_task(other.id))
 
 
+async def close_outdated_links(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Close an order's open payment pages, which ask for an amount that is no longer due."""
+    for link in await uow.payments.of_order(order.id):
+        if link.status.is_open:
+            link.close(at=at)
+            await uow.tx.enqueue(check_task(link.id))
+
+
 async def paying_receipts(uow: UnitOfWork, order: Order) -> list[Payment]:
     """Return the receipts that hold what the customer has paid for an order."""
     receipts = [e for e in await uow.payments.receipts_of(order.id) if e.status.has_money]

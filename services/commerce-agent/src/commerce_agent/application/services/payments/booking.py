@@ -5,7 +5,10 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import TypedDict
 
-from commerce_agent.application.services.payments.applications import book_applied
+from commerce_agent.application.services.payments.applications import (
+    book_applied,
+    close_outdated_links,
+)
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     escalate_unapplied,
@@ -20,7 +23,6 @@ from commerce_agent.application.services.payments.receipts import (
 )
 from commerce_agent.application.services.returns.full_payments import undo_paid_credits
 from commerce_agent.application.services.vouchers import retake_voucher_use
-from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
@@ -30,7 +32,6 @@ from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.payments.receipt_shares import (
     BadFee,
     ReceiptShare,
-    require_currency,
     share_receipt,
 )
 from commerce_agent.domain.services.payments.rules import PaymentIssue
@@ -133,7 +134,7 @@ def _shares(
     if options.get("as_unapplied"):
         if first.number is None:
             raise NothingToPay("This order was never placed.", status=first.status.value)
-        require_currency(first, amount)
+        first.require_currency(amount)
         if fee is not None and fee.amount:
             raise BadFee
         if amount.amount <= 0:
@@ -206,10 +207,8 @@ async def _settle(
 async def end_payment_requests(uow: UnitOfWork, order: Order, at: datetime) -> None:
     """End the links and the ticket that ask for the amount which was due before."""
     await resolve_missing_account(uow, order, at=at)
-    for link in await uow.payments.of_order(order.id):
-        if link.status.is_open and order.is_part_paid:
-            link.close(at=at)
-            await uow.tx.enqueue(check_task(link.id))
+    if order.is_part_paid:
+        await close_outdated_links(uow, order, at=at)
 
 
 async def _accept_proof(uow: UnitOfWork, order: Order, details: ReceiptDetails) -> None:

@@ -39,10 +39,7 @@ from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.orders.guards import require_waivable
-from commerce_agent.domain.services.payments.receipt_shares import (
-    require_currency,
-    require_within_due,
-)
+from commerce_agent.domain.services.payments.receipt_shares import require_within_due
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus
 from commerce_agent.domain.value_objects.text import line
@@ -192,7 +189,7 @@ class ManualPaymentService:
             expect_version(free.amount, expected_unapplied)
             _require_movable(payment, orders[payment.order_id], order)
             require_payable(order)
-            require_currency(order, free, amount)
+            order.require_currency(free, amount)
             moved = amount.amount if amount else min(free.amount, order.outstanding.amount)
             require_within_due(order, moved)
             await revive_expired(uow, order, honour_voucher=honour_voucher)

@@ -3,11 +3,13 @@
 from datetime import datetime
 
 from commerce_agent.application.services.orders.transitions import cancel_order
-from commerce_agent.application.services.payments.applications import complete_sale
+from commerce_agent.application.services.payments.applications import (
+    close_outdated_links,
+    complete_sale,
+)
 from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.returns.notifications import sync_ticket
-from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.entities.order_return import ReturnAmounts
@@ -25,10 +27,7 @@ async def follow_debt(uow: UnitOfWork, order: Order, before: Order, *, at: datet
     """Stop asking for the old amount if a return has changed the debt, and say whether it has."""
     if not before.runs_unpaid or (order.runs_unpaid and order.amount_due == before.amount_due):
         return False
-    for link in await uow.payments.of_order(order.id):
-        if link.status.is_open:
-            link.close(at=at)
-            await uow.tx.enqueue(check_task(link.id))
+    await close_outdated_links(uow, order, at=at)
     if not order.amount_due.amount:
         await resolve_overdue(uow, order, at=at)
     await process_rest(uow, order, at=at)

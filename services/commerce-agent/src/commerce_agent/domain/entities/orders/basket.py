@@ -98,9 +98,9 @@ class Basket(OrderState):
         """Return a variant's quantity over all its lines."""
         return sum(each.quantity for each in self.lines if each.variant_id == variant_id)
 
-    def require_currency(self, *prices: Money) -> None:
-        """Raise `CurrencyMismatch` if a price is not in the order's currency."""
-        if any(each.currency != self.currency for each in prices):
+    def require_currency(self, *amounts: Money | None) -> None:
+        """Raise `CurrencyMismatch` if an amount is not in the order's currency."""
+        if any(each is not None and each.currency != self.currency for each in amounts):
             raise CurrencyMismatch(
                 Detail("this order's currency is %(currency)s", currency=self.currency)
             )

@@ -1,6 +1,6 @@
 """Errors of the order entity."""
 
-from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 
 
 class OrderNotFound(NotFound):
@@ -95,3 +95,10 @@ class NoRequestWaiting(Conflict):
 class CorrectionWaiting(Conflict):
     code = "correction_waiting"
     message = "The customer has asked for a change. Approve or decline it first."
+
+
+def illegal_transition(status: str, target: str) -> IllegalOrderTransition:
+    text = Detail(
+        "an order that is %(status)s cannot become %(target)s", status=status, target=target
+    )
+    return IllegalOrderTransition(text, status=status, target=target)

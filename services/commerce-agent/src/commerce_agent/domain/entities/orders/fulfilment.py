@@ -6,6 +6,7 @@ from commerce_agent.domain.entities.orders.errors import (
     CorrectionWaiting,
     IllegalOrderTransition,
     RestUnpaid,
+    illegal_transition,
 )
 from commerce_agent.domain.entities.orders.settlement import Settlement
 from commerce_agent.domain.events.order_events import (
@@ -20,7 +21,6 @@ from commerce_agent.domain.value_objects.orders.corrections import CorrectionReq
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
-from shared.kernel.errors import Detail
 
 
 class Fulfilment(Settlement):
@@ -35,12 +35,6 @@ class Fulfilment(Settlement):
     def is_free_and_in_shop(self) -> bool:
         """True for an order that counts as paid because its total is zero, until it is shipped."""
         return self.status in (OrderStatus.PAID, OrderStatus.PROCESSING) and not self.total.amount
-
-    @property
-    def is_in_shop(self) -> bool:
-        """True until the goods are with a courier or the customer, so also if ready for pick-up."""
-        is_ready = self.is_pick_up and self.fulfilment_status is FulfilmentStatus.SHIPPED
-        return is_ready or not self.fulfilment_status.is_dispatched
 
     @property
     def lacks_deposit(self) -> bool:
@@ -135,15 +129,7 @@ class Fulfilment(Settlement):
         if not keeps_status:
             self._require_transition(OrderStatus(target.value))
         elif not self.fulfilment_status.can_transition_to(target):
-            raise IllegalOrderTransition(
-                Detail(
-                    "an order that is %(status)s cannot become %(target)s",
-                    status=self.fulfilment_status.value,
-                    target=target.value,
-                ),
-                status=self.fulfilment_status.value,
-                target=target.value,
-            )
+            raise illegal_transition(self.fulfilment_status.value, target.value)
         if self.is_in_shop and not has_left:
             self.require_paid_for(target)
             if target in (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):

@@ -399,8 +399,7 @@ class Settlement(OrderState):
             )
         self.status = OrderStatus.CONFIRMED
         self._take_back(WriteOffKind.WAIVED, self.written_off_as(WriteOffKind.WAIVED), at)
-        is_ready = self.is_pick_up and self.fulfilment_status is FulfilmentStatus.SHIPPED
-        if self.fulfilment_status.is_dispatched and not (is_ready or self.is_paid_at_hand_over):
+        if not (self.is_in_shop or self.is_paid_at_hand_over):
             self.collect_later = True
         if not self.runs_unpaid:
             self.fulfilment_status = FulfilmentStatus.UNFULFILLED
@@ -417,9 +416,9 @@ class Settlement(OrderState):
             )
         )
 
-    def _take_back(self, kind: WriteOffKind, amount: int, at: datetime) -> None:
+    def _take_back(self, kind: WriteOffKind, amount: int, at: datetime, actor: str = "") -> None:
         if amount:
-            self.write_offs += (WriteOff(kind=kind, amount=-amount, reason="", actor="", at=at),)
+            self.write_offs += (WriteOff(kind=kind, amount=-amount, reason="", actor=actor, at=at),)
 
     def _require_settles(self, amount: int) -> None:
         self._require_transition(OrderStatus.PAID)

@@ -4,9 +4,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import TypedDict
 
-from commerce_agent.domain.entities.orders.errors import (
-    IllegalOrderTransition,
-)
+from commerce_agent.domain.entities.orders.errors import illegal_transition
 from commerce_agent.domain.entities.orders.line import (
     OrderLine,
 )
@@ -28,7 +26,6 @@ from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay, not_b
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Adjustments, Refunds
-from shared.kernel.errors import Detail
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -134,6 +131,12 @@ class OrderState(Aggregate):
     def is_pick_up(self) -> bool:
         return self.delivery is not None and self.delivery.method is DeliveryMethod.PICK_UP
 
+    @property
+    def is_in_shop(self) -> bool:
+        """True until the goods are with a courier or the customer, so also if ready for pick-up."""
+        is_ready = self.is_pick_up and self.fulfilment_status is FulfilmentStatus.SHIPPED
+        return is_ready or not self.fulfilment_status.is_dispatched
+
     def is_overdue(self, at: datetime) -> bool:
         """Check whether the stock reservation has expired without payment."""
         return self.holds_stock and self.expires_at is not None and at >= self.expires_at
@@ -160,15 +163,7 @@ class OrderState(Aggregate):
 
     def _require_transition(self, target: OrderStatus) -> None:
         if not self.status.can_transition_to(target):
-            raise IllegalOrderTransition(
-                Detail(
-                    "an order that is %(status)s cannot become %(target)s",
-                    status=self.status.value,
-                    target=target.value,
-                ),
-                status=self.status.value,
-                target=target.value,
-            )
+            raise illegal_transition(self.status.value, target.value)
 
     def _event_fields(self, at: datetime) -> "_EventFields":
         return {

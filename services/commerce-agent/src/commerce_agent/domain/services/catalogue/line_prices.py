@@ -37,8 +37,7 @@ class LowerPrices:
     def _priced(self, line: OrderLine, units: int) -> OrderLine:
         if line.is_custom:
             return line
-        amount = line.regular_unit_price.amount - line.surcharge.amount
-        regular = replace(line.unit_price, amount=amount)
+        regular = line.list_price
         prices = {  # of equal prices, the first names the kind
             PriceKind.REGULAR: regular,
             PriceKind.SALE: self.on_sale.get(line.variant_id, regular),

@@ -7,7 +7,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.pricing import allocate
 from shared.kernel.errors import Detail, Invalid
-from shared.kernel.money import CurrencyMismatch, Money
+from shared.kernel.money import Money
 
 
 class AmountTooLow(Invalid):
@@ -53,7 +53,7 @@ def share_receipt(
     Raises `AmountTooLow`, `AmountTooHigh`, `BadFee`, `CurrencyMismatch`.
     """
     for order, claim in claims:
-        require_currency(order, amount, fee, claim)
+        order.require_currency(amount, fee, claim)
         if claim is not None:
             require_within_due(order, claim.amount)
     parts = [(claim or order.outstanding).amount for order, claim in claims]
@@ -81,14 +81,6 @@ def share_receipt(
         ReceiptShare(order, part - share, share)
         for (order, _), part, share in zip(claims, parts, fees, strict=True)
     ]
-
-
-def require_currency(order: Order, *amounts: Money | None) -> None:
-    """Raises `CurrencyMismatch`."""
-    if any(each is not None and each.currency != order.currency for each in amounts):
-        raise CurrencyMismatch(
-            Detail("this order's currency is %(currency)s", currency=order.currency)
-        )
 
 
 def require_within_due(order: Order, amount: int) -> None:
