@@ -6,7 +6,7 @@ from datetime import datetime
 
 from commerce_agent.application.services.payments.applications import (
     lock_orders,
-    paying_receipts,
+    note_kept_fees,
     reopen_order,
     withdraw_from_orders,
 )
@@ -80,7 +80,7 @@ async def reverse_receipt(
     """Take a receipt's money out of the books, and reopen the orders that it paid."""
     applied, balance, at = payment.applied, payment.balance, await uow.now()
     for order in (await lock_orders(uow, payment.order_ids)).values():
-        await paying_receipts(uow, order)
+        await note_kept_fees(uow, order)
         borne = payment.borne_fees.get(order.id, 0)
         order.drop_fee(payment.kept_fees.get(order.id, 0) + borne, borne=borne, at=at)
     gross = payment.gross_applied

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from commerce_agent.application.services.payments.applications import (
     bear_fee,
     lock_orders,
+    note_kept_fees,
     paying_receipts,
 )
 from commerce_agent.application.services.payments.escalations import resolve_refunded
@@ -114,7 +115,7 @@ async def refund_receipt(
     """
     orders, at = await lock_orders(uow, payment.gross_applied), await uow.now()
     for order in orders.values():
-        await paying_receipts(uow, order)
+        await note_kept_fees(uow, order)
     if request.items is not None:
         if payment.balance.unapplied:
             raise SurplusFirst

@@ -202,7 +202,7 @@ async def approve_correction_request(
     tenants: Service[TenantQueries],
     body: Approval | None = None,
 ) -> CorrectionResponse:
-    """Make the correction that the customer asked for, at today's prices.
+    """Make the correction that the customer asked for, on the order's own terms.
 
     Returns 409 `no_request_waiting`, 422 `nothing_to_correct` if the request has only the
     customer's words, and the errors of `corrections`.

@@ -82,7 +82,7 @@ async def reverse_recorded_payment(
 async def waive_rest(
     order_id: OrderId, body: Waiver, tenant: Recorder, caller: CurrentCaller, request: Request
 ) -> OrderResponse:
-    """Give up the rest of a part-paid order, which makes it paid.
+    """Give up the rest of a part-paid or sent order, which makes it paid.
 
     Returns 409 `cannot_waive` if nothing has been paid or sent, or a payment proof is waiting.
     """
