@@ -2,6 +2,7 @@
 
 import pytest
 
+from gateway.interface.console.orders.payments import RefundWayForm
 from tests.support.gateway.app import a_member, is_problem
 from tests.support.gateway.console import agent as agent
 from tests.support.gateway.console import owner as owner
@@ -126,6 +127,13 @@ async def test_money_that_its_order_no_longer_needs_is_unapplied(store):
     assert (await store.undo(payment)).json()["unapplied"] == rupiah(20_000)
 
     assert await store.open_tickets() == ["unapplied"]
+
+
+@pytest.mark.parametrize("way", ["cash", BCA])
+def test_the_hidden_way_does_not_stop_a_providers_refund(way):
+    form = RefundWayForm(by_hand=False, way=way)
+
+    assert (form.method, form.paid_from) == (None, None)
 
 
 async def test_the_console_records_the_way_and_reverses_with_the_right(store, http, owner, agent):

@@ -41,15 +41,18 @@ class RefundWayForm(FormModel):
 
     by_hand: bool = False
     way: str = Field(default="", max_length=limits.NAME)
-    """A method, or the bank account of a transfer. Empty for the way that the payment came."""
+    """A method, or the bank account of a transfer. Empty for the way that the payment came.
+
+    Without ``by_hand`` the field is hidden, but the browser still sends its last value.
+    """
 
     @property
     def method(self) -> ManualMethod | None:
-        return next((each for each in ManualMethod if each == self.way), None)
+        return next((each for each in ManualMethod if self.by_hand and each == self.way), None)
 
     @property
     def paid_from(self) -> str | None:
-        return None if self.method else self.way or None
+        return self.way if self.by_hand and self.way and not self.method else None
 
 
 class RefundReversalForm(FormModel):
