@@ -4,18 +4,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import (
-    Order,
-    OrderLine,
-)
+from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.line_prices import LowerPrices
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, is_on_sheets
-from commerce_agent.domain.services.orders.price_terms import (
-    has_terms,
-    rebuilt_terms,
-    with_products,
-)
+from commerce_agent.domain.services.orders.price_terms import has_terms, rebuilt_terms
 from commerce_agent.domain.services.pricing import PriceTerms
 from commerce_agent.domain.value_objects.ids import ProductId
 
@@ -44,5 +37,5 @@ async def terms_of(uow: UnitOfWork, order: Order, lines: Sequence[OrderLine] = (
     new = replace(order, lines=tuple(e for e in lines if not is_on_sheets(e, terms.sheets)))
     if not new.catalogue_lines:
         return terms
-    products = await products_in(uow, new)
-    return with_products(terms, await todays_sheet(uow, new), products.values())
+    deposit = terms.deposit.including((await products_in(uow, new)).values())
+    return replace(terms, sheets=(*terms.sheets, await todays_sheet(uow, new)), deposit=deposit)

@@ -17,10 +17,7 @@ from commerce_agent.domain.entities.orders.errors import (
     RecapOutdated,
 )
 from commerce_agent.domain.entities.orders.fulfilment import Fulfilment
-from commerce_agent.domain.entities.orders.line import (
-    OrderLine,
-    PriceChange,
-)
+from commerce_agent.domain.entities.orders.line import OrderLine, PriceChange
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,

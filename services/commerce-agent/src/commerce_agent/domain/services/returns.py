@@ -13,11 +13,7 @@ from commerce_agent.domain.entities.order_return import (
 from commerce_agent.domain.services.refund_shares import quote_refund
 from commerce_agent.domain.value_objects.ids import LineId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
-from commerce_agent.domain.value_objects.pricing import (
-    Refund,
-    RefundItems,
-    Share,
-)
+from commerce_agent.domain.value_objects.pricing import Refund, RefundItems, Share
 
 
 def returnable(order: Order, returns: Collection[Return]) -> dict[LineId, int]:

@@ -23,12 +23,7 @@ from commerce_agent.domain.services.delivery.routes import (
 from commerce_agent.domain.services.delivery.schedule import check_time, opening_hours
 from commerce_agent.domain.services.orders.corrections import corrected_delivery
 from commerce_agent.domain.services.orders.terms import ready_day
-from commerce_agent.domain.services.pricing import (
-    NO_TERMS,
-    ChargeKind,
-    price_on,
-    sum_of,
-)
+from commerce_agent.domain.services.pricing import NO_TERMS, ChargeKind, price_on, sum_of
 from commerce_agent.domain.services.staff_adjustments import NotShipped
 from commerce_agent.domain.value_objects.delivery import Delivery, ShippingQuote
 from commerce_agent.domain.value_objects.order_status import OrderStatus

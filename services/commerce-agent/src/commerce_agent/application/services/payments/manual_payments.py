@@ -7,10 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Unpack
 
-from commerce_agent.application.services.payments.applications import (
-    book_applied,
-    lock_orders,
-)
+from commerce_agent.application.services.payments.applications import book_applied, lock_orders
 from commerce_agent.application.services.payments.booking import (
     ReceiptOptions,
     book_receipts,

@@ -21,14 +21,8 @@ from commerce_agent.domain.services.orders.exchanges import (
     require_for_sale,
 )
 from commerce_agent.domain.services.orders.terms import ready_day
-from commerce_agent.domain.services.returns import (
-    returnable,
-)
-from commerce_agent.domain.value_objects.ids import (
-    LineId,
-    ProductId,
-    VariantId,
-)
+from commerce_agent.domain.services.returns import returnable
+from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
 from commerce_agent.domain.value_objects.text import paragraph
 from shared.kernel import limits
 

@@ -45,10 +45,7 @@ from commerce_agent.domain.services.orders.return_credits import (
     paid_part,
     renew_credits,
 )
-from commerce_agent.domain.services.returns import (
-    credit_of,
-    returnable,
-)
+from commerce_agent.domain.services.returns import credit_of, returnable
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     LineId,

@@ -25,11 +25,7 @@ from commerce_agent.domain.entities.orders.line import (
 )
 from commerce_agent.domain.entities.orders.state import OrderState
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.events.order_events import (
-    OrderConfirmed,
-    OrderLineSet,
-    OrderRepriced,
-)
+from commerce_agent.domain.events.order_events import OrderConfirmed, OrderLineSet, OrderRepriced
 from commerce_agent.domain.services.catalogue.line_prices import NO_LOWER_PRICES, LowerPrices
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, price_lines

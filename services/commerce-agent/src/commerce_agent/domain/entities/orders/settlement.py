@@ -2,10 +2,7 @@
 
 from datetime import datetime, timedelta
 
-from commerce_agent.domain.entities.orders.errors import (
-    BadOrder,
-    IllegalOrderTransition,
-)
+from commerce_agent.domain.entities.orders.errors import BadOrder, IllegalOrderTransition
 from commerce_agent.domain.entities.orders.state import OrderState
 from commerce_agent.domain.entities.orders.write_off import WriteOff, WriteOffKind
 from commerce_agent.domain.entities.payments.proof import NoProofWaiting

@@ -5,23 +5,14 @@ from datetime import datetime
 from typing import TypedDict
 
 from commerce_agent.domain.entities.orders.errors import illegal_transition
-from commerce_agent.domain.entities.orders.line import (
-    OrderLine,
-)
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.orders.write_off import WriteOff
-from commerce_agent.domain.services.pricing import (
-    NO_TERMS,
-    Charge,
-    PriceTerms,
-    total,
-)
+from commerce_agent.domain.services.pricing import NO_TERMS, Charge, PriceTerms, total
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReplyId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
-from commerce_agent.domain.value_objects.orders.corrections import (
-    RequestedCorrection,
-)
+from commerce_agent.domain.value_objects.orders.corrections import RequestedCorrection
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay, not_before
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod

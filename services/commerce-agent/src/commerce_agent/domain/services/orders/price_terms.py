@@ -1,6 +1,6 @@
-"""Builds the terms on which an order is priced, and extends them for what a correction adds."""
+"""Builds the terms on which an order is priced, also for an order that stored none."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 from decimal import Decimal
 from fractions import Fraction
@@ -23,11 +23,6 @@ def has_terms(order: Order) -> bool:
         return False
     bill = price_on(order.terms, order.lines, order.adjustments)
     return (bill.lines, bill.charges) == (order.lines, order.charges)
-
-
-def with_products(terms: PriceTerms, sheet: PriceSheet, products: Iterable[Product]) -> PriceTerms:
-    """Add today's prices and deposit rules of some products. What the terms have stays."""
-    return replace(terms, sheets=(*terms.sheets, sheet), deposit=terms.deposit.including(products))
 
 
 def with_cash_terms(terms: PriceTerms, order: Order, settings: PaymentSettings) -> PriceTerms:

@@ -22,13 +22,7 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
 from gateway.interface.http.order_responses import order_response, order_responses
-from gateway.interface.schemas.common import (
-    Cursor,
-    ExpectedVersion,
-    Limit,
-    PageOf,
-    set_etag,
-)
+from gateway.interface.schemas.common import Cursor, ExpectedVersion, Limit, PageOf, set_etag
 from gateway.interface.schemas.orders import (
     Cancellation,
     Confirmation,

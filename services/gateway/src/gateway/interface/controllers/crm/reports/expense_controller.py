@@ -16,12 +16,7 @@ from gateway.crm.dependencies import Collector, CurrentCaller, Service
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import (
-    MoneyAmount,
-    RequestBody,
-    ResponseBody,
-    from_attributes,
-)
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
