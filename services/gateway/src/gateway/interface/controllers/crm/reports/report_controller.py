@@ -125,7 +125,7 @@ REPORTS: Final = {
     "gross-profit": ReportKind(
         Reports.gross_profit,
         figures.GrossProfitRow,
-        "Get the gross profit, expenses and net profit over time. Also needs the scope `products:write`.",
+        "Get the gross and net profit over time. Also needs the scope `products:write`.",
         scope=Scope.PRODUCTS_WRITE,
     ),
     "hand-overs": ReportKind(
