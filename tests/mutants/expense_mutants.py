@@ -22,6 +22,6 @@ EXPENSES = (
         old="(*UNCONFIRMED_STATUSES, _S.CANCELLED, _S.FAILED)",
         new="(*UNCONFIRMED_STATUSES, _S.FAILED)",
         tests=(f"{TESTS}::test_a_bookings_charge_follows_its_price_and_ends_with_it",),
-        says="== [-26_000, 6_000, 20_000]",
+        says="== [26_000, -6_000, -20_000]",
     ),
 )
