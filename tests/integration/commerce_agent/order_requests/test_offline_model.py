@@ -21,3 +21,14 @@ async def test_a_change_to_a_paid_order_is_pointed_to_a_person(shop_chat, staff)
     await shop_chat.say("admin")
 
     assert (await shop_chat.chat_env.conversation())["owner"] != "ai"
+
+
+async def test_a_filed_wish_to_cancel_offers_no_hand_over(shop_chat, staff):
+    placed = await staff.placed({"LRS-NAV-M": 1})
+    await transfer(staff.shop, placed, placed.total.amount)
+    await shop_chat.settle()
+    await staff.db.execute("UPDATE tenants SET llm_config_name = 'offline'")
+
+    reply = await shop_chat.say("tolong batalkan pesanan saya")
+
+    assert ("sudah diteruskan" in reply, "sambungkan" in reply) == (True, False)

@@ -7,7 +7,8 @@ import pytest
 from shared.kernel.ids import new_id
 from tests.support import rows
 from tests.support.commerce.payments.settings import send_proof
-from tests.support.gateway.app import a_member
+from tests.support.gateway.app import a_member, is_problem
+from tests.support.gateway.console import text_of
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.packing import ADDRESS, ids
 
@@ -88,6 +89,7 @@ async def reach(clothes, route):
         "bank_transfer proof cancel",
         "bank_transfer record_payment",
         "bank_transfer record_payment cancel",
+        "bank_transfer record_payment asks-cancel",
         "bank_transfer record_payment prepare asks-cancel",
         "bank_transfer pick-up record_payment ship",
         "bank_transfer collect_later ship deliver",
@@ -172,3 +174,26 @@ async def test_a_later_change_withdraws_the_wish_to_cancel(clothes):
 
     assert (order["waiting_request"]["cancels"], order["next_step"]) == (False, "approve_request")
     assert await clothes.open_tickets() == ["correction_requested"]
+
+
+async def test_staff_cannot_change_an_order_past_a_wish_to_cancel(clothes, http, owner):
+    order = await reach(clothes, "bank_transfer record_payment")
+    url = f"/orders/{(await take(clothes, order, 'change')).json()['id']}"
+    shown = await clothes.must("POST", f"{url}/show")
+    await clothes.asks(order, cancels=True)
+
+    confirmed = await clothes.ask("POST", f"{url}/confirm", {"recap": shown["recap"]})
+
+    for response in (confirmed, await take(clothes, order, "change")):
+        is_problem(response, 409, "correction_waiting")
+    assert "change" not in (await clothes.order(order))["actions"]
+    page = await text_of(http, f"/console/orders/{order['id']}", owner)
+    assert "The customer asks to cancel" in page.partition("History")[2]
+
+
+async def test_the_payment_dialog_names_the_deposit(clothes, http, owner):
+    order = await place(clothes, "bank_transfer", deposit=True)
+
+    dialog = await text_of(http, f"/console/orders/{order['id']}/record-payment", owner)
+
+    assert f"Deposit due now: Rp{order['deposit']['amount']:,} of".replace(",", ".") in dialog

@@ -64,8 +64,8 @@ async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop,
 @pytest.mark.parametrize(
     ("tool", "payment", "code"),
     [
-        ("cancel_order", "transfer", "only_staff_cancel"),
-        ("cancel_order", "cod", "only_staff_cancel"),
+        ("cancel_order", "transfer", None),
+        ("cancel_order", "cod", None),
         ("change_order", "cod", "order_not_changeable"),
     ],
 )
@@ -100,4 +100,5 @@ async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_i
         assert [row[0] for row in await chat_env.db.fetch("SELECT status FROM orders")] == [
             "confirmed"
         ]
-        assert results(model.calls[-1])[-1]["error"]["code"] == code
+        result = results(model.calls[-1])[-1]
+        assert result["error"]["code"] == code if code else result["cancelled"] is False

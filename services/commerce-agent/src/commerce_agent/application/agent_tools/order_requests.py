@@ -16,12 +16,7 @@ from commerce_agent.application.agent_tools.basket_lines import (
     find_variant,
     lines_of,
 )
-from commerce_agent.application.agent_tools.context import (
-    AgentContext,
-    ToolOutcome,
-    as_result,
-    error_result,
-)
+from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import (
     CustomerOrders,
     NoOrder,
@@ -55,7 +50,7 @@ from shared.kernel.errors import Invalid
 _PHOTO_WINDOW: Final = timedelta(days=1)
 _WAITING_NOTE: Final = (
     "Only requested: staff have yet to decide, and the block says so. Promise no approval, change,"
-    " stock or refund."
+    " cancellation, stock or refund."
 )
 
 
@@ -246,16 +241,12 @@ class OrderRequestTools:
         return {v.id: (f"{e.name} {v.name}".strip(), v.in_stock) for e in rows for v in e.variants}
 
 
-async def request_cancellation(
-    uow: UnitOfWorkFactory, context: AgentContext, order: Order, code: str
-) -> None:
-    """Ask staff to cancel the order. The result is the error ``code``, as nothing is cancelled."""
+async def request_cancellation(uow: UnitOfWorkFactory, context: AgentContext, order: Order) -> None:
+    """Ask staff to cancel the order. The result says that nothing is cancelled."""
 
     def acknowledge(saved: Order) -> ToolOutcome:
         text = texts.cancellation_requested_text(saved, context.language)
-        outcome = _acknowledged(context, saved, f"change {saved.number}", text)
-        advice = f"Not cancelled, but held. {_WAITING_NOTE} No hand-over is needed."
-        return replace(outcome, result=error_result(code, advice, block=outcome.blocks[0].mark))
+        return _acknowledged(context, saved, f"change {saved.number}", text, cancelled=False)
 
     request = CorrectionRequest(cancels=True, words=_words(context))
     await CorrectionRequests(uow).request_correction(
@@ -278,10 +269,14 @@ def _has_sent(context: AgentContext, items: Sequence[WantedReturn], order: Order
     return may_return and all(lines_of(context, order, e.product) for e in items)
 
 
-def _acknowledged(context: AgentContext, order: Order, name: str, text: str) -> ToolOutcome:
+def _acknowledged(
+    context: AgentContext, order: Order, name: str, text: str, **data: bool
+) -> ToolOutcome:
     block = Block(name=name, text=text)
     return ToolOutcome(
-        result=as_result({"order": order.number, "note": _WAITING_NOTE, "block": block.mark}),
+        result=as_result(
+            {**data, "order": order.number, "note": _WAITING_NOTE, "block": block.mark}
+        ),
         facts=(STAFF_NOTIFIED,),
         known=TurnFacts(orders=(order_fact(order),)),
         handles=context.handles.take_new(),

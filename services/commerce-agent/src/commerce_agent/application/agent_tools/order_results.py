@@ -342,7 +342,7 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         card["payment"] = order.payment_method.value
     for name, amount in _parts(order).items():
         card[name] = format_money(Money(amount, order.currency), context.language)
-    if order.is_on_credit and order.due_at is not None:
+    if order.owes_rest and order.due_at is not None:
         card["due_on"] = order.due_at.astimezone(ZoneInfo(context.timezone)).date().isoformat()
     if order.runs_unpaid:
         card |= {"paid": False, "fulfilment": order.fulfilment_status.value}

@@ -288,11 +288,11 @@ class OrderTools:
                 check=partial(_require_customer_may_cancel, context),
                 effect=context.change(partial(order_results.cancelled, context)),
             )
-        except OnlyStaffCancel as error:
+        except OnlyStaffCancel:
             target = await self.orders.get(context.tenant_id, target.id)
             if not customer_may(context, target, Action.REQUEST_CANCELLATION):
                 raise
-            await request_cancellation(self.orders.uow, context, target, error.code)
+            await request_cancellation(self.orders.uow, context, target)
 
     async def get_order_status(
         self, context: AgentContext, *, order: str | None = None

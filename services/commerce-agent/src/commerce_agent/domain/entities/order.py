@@ -179,7 +179,9 @@ class Order(Basket, Fulfilment):
             since = self.requested.at if self.requested and is_same_kind else at
             self.requested = RequestedCorrection(request=request, at=since)
             self._record(
-                OrderCorrectionRequested(**self._event_fields(at), number=self.number or "")
+                OrderCorrectionRequested(
+                    **self._event_fields(at), number=self.number or "", cancels=request.cancels
+                )
             )
 
     def approve_request(self) -> None:
@@ -187,8 +189,7 @@ class Order(Basket, Fulfilment):
 
         Raises `NoRequestWaiting`, `CorrectionWaiting`.
         """
-        if self.is_asked_to_cancel:
-            self.require_no_request()
+        self.require_not_asked_to_cancel()
         self._decide_request(RequestStatus.APPROVED)
 
     def decline_request(self, reason: str, *, actor: str, at: datetime) -> None:

@@ -147,6 +147,7 @@ class OrderCorrectionRequested(OrderEvent):
     name: ClassVar[str] = "order.correction_requested"
 
     number: str
+    cancels: bool = False
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -243,7 +243,7 @@ def _is_still_true(
         # A paid order's receipt lists its parts, and a short remittance is the courier's debt.
         return order.is_part_paid and not order.awaits_remittance
     if occasion is NotificationKind.REST_DUE:
-        is_owed = order.is_on_credit and order.called_off is None and order.amount_due.amount > 0
+        is_owed = order.owes_rest and order.called_off is None
         return is_owed and not is_being_confirmed(order, payments)
     if occasion is NotificationKind.PAYMENT_REVERSED:
         return not order.status.is_paid

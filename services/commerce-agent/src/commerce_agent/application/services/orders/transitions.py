@@ -59,6 +59,8 @@ async def confirm_order(
     """
     tenant = await uow.tenants.get(order.tenant_id)
     replaced = await find_replaced(uow, order)
+    if replaced is not None and not in_chat:
+        replaced.require_not_asked_to_cancel()
     if (
         not replaced
         and await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds

@@ -94,7 +94,7 @@ class DelayedInstructions:
 
 
 def _awaits_payment(order: Order) -> bool:
-    is_rest_open = order.is_on_credit and order.called_off is None
+    is_rest_open = order.owes_rest and order.called_off is None
     return order.proof_at is None and (is_changeable(order) or is_rest_open)
 
 

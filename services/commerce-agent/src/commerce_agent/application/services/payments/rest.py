@@ -22,9 +22,7 @@ async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
 
     An order on credit does not expire, so its ``order.expire`` task serves as the timer.
     """
-    if not order.is_on_credit or order.due_at is None or order.called_off is not None:
-        return
-    if not order.outstanding.amount:  # a return that is still open has covered the rest
+    if not order.owes_rest or order.due_at is None or order.called_off is not None:
         return
     tenant = await uow.tenants.get(order.tenant_id)
     ask_at = rest_request_time(tenant, order, at)

@@ -1,6 +1,6 @@
 """The life cycle of a return: request, decision, arrival, and refund or replacement."""
 
-from collections.abc import AsyncIterator, Mapping, Sequence
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -44,6 +44,7 @@ from commerce_agent.domain.services.orders.return_credits import (
     drop_credits,
     paid_part,
     renew_credits,
+    share_debt,
 )
 from commerce_agent.domain.services.returns import credit_of, returnable
 from commerce_agent.domain.value_objects.ids import (
@@ -187,7 +188,8 @@ class ReturnService:
             found = await uow.returns.get(return_id)
             if not found.status.is_open:
                 return found.amounts or ReturnAmounts()
-            drop_credits(order, await uow.returns.of_order(order.id))
+            drop_credits(order, returns := await uow.returns.of_order(order.id))
+            deducted = share_debt(order, returns).get(found.id, 0)
             credit, order = credit_of(order, found), before_credit(order, found)
             if found.amounts is None:
                 lines = await repriced_lines(
@@ -196,7 +198,7 @@ class ReturnService:
             else:
                 lines, shipping_fee = found.lines, found.amounts.shipping_fee
             amounts, _ = await price_lines(uow, order, lines, shipping_fee, PLATFORM, found.amounts)
-            return replace(amounts, deducted=credit.amount) if credit else amounts
+            return replace(amounts, deducted=credit.amount if credit else deducted)
 
     async def refund_shares(self, tenant_id: TenantId, return_id: ReturnId) -> Sequence[Share]:
         """Return the money that `refund` would pay out. Raises `ReturnNotFound`."""
@@ -207,6 +209,15 @@ class ReturnService:
             drop_credits(order, await uow.returns.of_order(order.id))
             book_credit(order, found, at=await uow.now())
             return paid_part(order, found).shares
+
+    async def closing_charge(self, tenant_id: TenantId, return_id: ReturnId) -> int:
+        """Return what `close` would add to the order's debt. Raises `ReturnNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            order = await uow.orders.get(await uow.returns.order_of(return_id))
+            returns, due = await uow.returns.of_order(order.id), order.amount_due.amount
+            drop_credits(order, returns)
+            renew_credits(order, [e for e in returns if e.id != return_id], at=await uow.now())
+            return max(order.amount_due.amount - due, 0)
 
     async def approve(
         self,
@@ -321,13 +332,15 @@ class ReturnService:
         by_hand: bool = False,
         method: ManualMethod | None = None,
         paid_from: str | None = None,
+        check_payout: Callable[[], None] = lambda: None,
     ) -> Return:
         """Settle a received return, also in place of an exchange.
 
         Its value first lowers what is still due, and the rest is refunded. A worker asks the
         provider, and staff get a ticket if it refuses. With no money to return, it just ends.
 
-        Raises `RefundInProgress`, `SurplusFirst`, `BadReceipt`.
+        Raises `RefundInProgress`, `SurplusFirst`, `BadReceipt`, and if money would be paid out,
+        as ``check_payout`` does.
         """
         async with self._step(tenant_id, return_id, actor) as step:
             uow, order, found = step.uow, step.order, step.order_return
@@ -335,6 +348,8 @@ class ReturnService:
             book_credit(order, found, at=step.at)
             items, credit = paid_part(order, found), credit_of(order, found)
             money, deducted = sum(e.amount for e in items.shares), credit.amount if credit else 0
+            if money:
+                check_payout()
             amounts = ReturnAmounts(credit=money + deducted, deducted=deducted)
             found.complete(amounts, None, actor=actor, at=step.at)
             await uow.stock.release_wanted(order, found)
@@ -368,6 +383,10 @@ class ReturnService:
             returns, before = await uow.returns.of_order(order_id), replace(order)
             drop_credits(order, returns)
             yield step
+            parts = share_debt(order, returns)
+            for each in returns:
+                if each.amounts and each.id in parts:
+                    each.amounts = replace(each.amounts, deducted=parts[each.id])
             renew_credits(order, returns, at=step.at)
             has_new_debt = await follow_debt(uow, order, before, at=step.at)
             await sync_ticket(uow, found, actor=actor)

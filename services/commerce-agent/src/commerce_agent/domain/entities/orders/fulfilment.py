@@ -54,12 +54,16 @@ class Fulfilment(Settlement):
     def is_asked_to_cancel(self) -> bool:
         return self.waiting_request is not None and self.waiting_request.cancels
 
-    def require_no_request(self) -> None:
-        """Raise `CorrectionWaiting` while the customer waits for a decision."""
+    def require_not_asked_to_cancel(self) -> None:
+        """Raise `CorrectionWaiting` while the customer's wish to cancel is undecided."""
         if self.is_asked_to_cancel:
             raise CorrectionWaiting(
                 "The customer has asked to cancel. Cancel or refund the order, or decline it."
             )
+
+    def require_no_request(self) -> None:
+        """Raise `CorrectionWaiting` while the customer waits for a decision."""
+        self.require_not_asked_to_cancel()
         if self.waiting_request is not None:
             raise CorrectionWaiting
 

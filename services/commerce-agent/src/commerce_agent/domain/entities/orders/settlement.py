@@ -73,6 +73,28 @@ class Settlement(OrderState):
         return self.status is OrderStatus.CONFIRMED and is_held and not self.awaits_remittance
 
     @property
+    def is_covered(self) -> bool:
+        """True while a received return, until it is completed, leaves nothing to pay."""
+        is_credited = self.status is OrderStatus.CONFIRMED and self.refunds.amount_credited > 0
+        return is_credited and not self.outstanding.amount
+
+    @property
+    def owes_rest(self) -> bool:
+        return self.is_on_credit and not self.is_covered
+
+    @property
+    def is_payable(self) -> bool:
+        """True if money would pay the order, also a late payment, unless a change replaced it."""
+        is_unpaid = self.status.can_transition_to(OrderStatus.PAID) and self.called_off is None
+        may_be_remitted = self.payment_method is PaymentMethod.COD
+        return is_unpaid and self.total.amount > 0 and (may_be_remitted or not self.is_covered)
+
+    @property
+    def awaits_payment(self) -> bool:
+        """True if the customer can be asked for money."""
+        return self.is_payable and not (self.has_expired or self.is_covered)
+
+    @property
     def runs_unpaid(self) -> bool:
         """True if the shop works on the order before it is paid in full."""
         return self.awaits_cash or self.is_on_credit
@@ -154,6 +176,13 @@ class Settlement(OrderState):
         if is_deposit_next and 0 < self.missing_deposit.amount < self.outstanding.amount:
             return self.missing_deposit
         return self.outstanding
+
+    def require_not_covered(self) -> None:
+        """Raise `IllegalOrderTransition` if a return has left nothing to collect."""
+        if self.is_covered:
+            raise IllegalOrderTransition(
+                "A return has covered what was due. Complete the return.", status=self.status.value
+            )
 
     def hold_until(self, until: datetime, *, at: datetime) -> None:
         """Extend the stock reservation while a payment is in progress or its status is unknown.
@@ -294,6 +323,7 @@ class Settlement(OrderState):
             raise IllegalOrderTransition(
                 "only an order that awaits payment can be collected later", status=self.status.value
             )
+        self.require_not_covered()
         if self.collect_later and due_at in (None, self.due_at):
             return
         self.collect_later, self.rest_asked_at = True, None

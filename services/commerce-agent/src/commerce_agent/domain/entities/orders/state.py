@@ -103,17 +103,6 @@ class OrderState(Aggregate):
         return self.status is OrderStatus.EXPIRED
 
     @property
-    def is_payable(self) -> bool:
-        """True if money would pay the order, also a late payment, unless a change replaced it."""
-        is_unpaid = self.status.can_transition_to(OrderStatus.PAID)
-        return is_unpaid and self.called_off is None and self.total.amount > 0
-
-    @property
-    def awaits_payment(self) -> bool:
-        """True if the customer can be asked for money: the order is payable and has not expired."""
-        return self.is_payable and not self.has_expired
-
-    @property
     def is_paid_at_hand_over(self) -> bool:
         """True for a cash or COD order."""
         return self.payment_method is not None and self.payment_method.is_paid_at_hand_over

@@ -293,7 +293,7 @@ def status_text(order: Order, language: str) -> str:
     is_waiting = order.status in (OrderStatus.CONFIRMED, OrderStatus.EXPIRED)
     if order.proof_at is not None and is_waiting and order.unpaid_progress is None:
         return words["proof_waits"]
-    if order.is_on_credit:
+    if order.owes_rest:
         stage = order.unpaid_progress
         status = statuses[stage] if stage else words["noted"]
         if stage is OrderStatus.SHIPPED and order.is_pick_up:
@@ -301,8 +301,8 @@ def status_text(order: Order, language: str) -> str:
         return words["owes"].format(status=status, amount=format_money(order.amount_due, language))
     if order.unpaid_progress is OrderStatus.SHIPPED and order.payment_method is PaymentMethod.CASH:
         return words["cash_due"].format(status=words["ready"])
-    if order.unpaid_progress is OrderStatus.DELIVERED:
-        return statuses[OrderStatus.DELIVERED]
+    if order.unpaid_progress is OrderStatus.DELIVERED or order.is_covered:
+        return statuses[OrderStatus(order.fulfilment_status.value)]
     if order.awaits_cash:
         step = order.unpaid_progress
         return words["cash_due"].format(status=statuses[step] if step else words["noted"])

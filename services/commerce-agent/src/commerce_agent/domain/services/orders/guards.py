@@ -32,6 +32,7 @@ def can_ask_payment(order: Order) -> bool:
 
 def require_rest_due(order: Order) -> None:
     """Raise `CannotRequestRest` unless the customer can be asked for the rest."""
+    order.require_not_covered()
     if not order.is_on_credit or order.called_off is not None:
         raise CannotRequestRest
     if order.proof_at is not None:
@@ -40,6 +41,7 @@ def require_rest_due(order: Order) -> None:
 
 def require_waivable(order: Order) -> None:
     """Raise `CannotWaive` unless the shop can give up what is still due."""
+    order.require_not_covered()
     if not (order.is_payable and (order.is_part_paid or order.fulfilment_status.is_dispatched)):
         raise CannotWaive
     if order.proof_at is not None:
@@ -54,6 +56,7 @@ def require_returns_received(returns: Iterable[Return]) -> None:
 
 def require_cash_due(order: Order) -> None:
     """Raise `IllegalOrderTransition` or `CorrectionWaiting` unless cash can complete the order."""
+    order.require_not_covered()
     if not order.runs_unpaid or order.called_off is not None:
         raise IllegalOrderTransition(
             "only an open cash or COD order is paid at hand-over", status=order.status.value

@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Final, TypeAlias
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.order_return import Return
+from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders import guards
 from commerce_agent.domain.services.orders.changes import is_changeable
@@ -88,6 +88,8 @@ def stage_of(order: Order) -> Stage:
         return Stage.AWAITING_DEPOSIT if order.lacks_deposit else _BY_STATUS[order.status]
     if order.awaits_cash and order.lacks_deposit:
         return Stage.AWAITING_DEPOSIT
+    if order.is_covered:
+        return Stage.RETURN_RECEIVED
     if goods is FulfilmentStatus.SHIPPED:
         return Stage.READY_FOR_PICK_UP if order.is_pick_up else Stage.SHIPPED
     if goods is FulfilmentStatus.DELIVERED:
@@ -152,6 +154,7 @@ _STEPS: Final[dict[Stage, tuple[Action | None, ...]]] = {
     Stage.READY_FOR_PICK_UP: (None, Action.DELIVER),
     Stage.SHIPPED: (None, Action.DELIVER),
     Stage.DELIVERED_UNPAID: (None,),
+    Stage.RETURN_RECEIVED: (Action.COMPLETE_RETURN,),
 }
 """``None`` stands for the order's `_collection`."""
 
@@ -186,6 +189,10 @@ def _can_change(order: Order, facts: OrderFacts) -> object:
 
 def _can_return(order: Order, facts: OrderFacts) -> object:
     return returnable(order, facts.returns)
+
+
+def _has_received_return(order: Order, facts: OrderFacts) -> bool:
+    return any(each.status is ReturnStatus.RECEIVED for each in facts.returns)
 
 
 def _can_approve(order: Order, facts: OrderFacts) -> object:
@@ -227,11 +234,12 @@ _RULES: Final[tuple[tuple[Action, Rights, _Rule], ...]] = (
         _accepts(lambda o, f: o.allow_collect_later(at=f.now)),
     ),
     (Action.WAIVE, Rights.RECORD_MONEY, _accepts(lambda o, _: guards.require_waivable(o))),
-    (Action.CHANGE, Rights.WRITE, _can_change),
+    (Action.CHANGE, Rights.WRITE, lambda o, f: _can_change(o, f) and not o.is_asked_to_cancel),
     (Action.CORRECT, Rights.WRITE, lambda o, _: is_correctable(o)),
     (Action.APPROVE_REQUEST, Rights.WRITE, _can_approve),
     (Action.DECLINE_REQUEST, Rights.WRITE, lambda o, _: o.waiting_request),
     (Action.REQUEST_RETURN, Rights.WRITE, _can_return),
+    (Action.COMPLETE_RETURN, Rights.WRITE, _has_received_return),
     (Action.REFUND, Rights.WRITE | Rights.REFUND, _can_refund),
     (Action.TAKE_BACK, Rights.WRITE, _accepts(_take_back)),
     (Action.CANCEL, Rights.WRITE, lambda o, f: o.is_free_and_in_shop or _is_cancellable(o, f)),

@@ -14,6 +14,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.services.refund_shares import by_amount, quote_refund
 from commerce_agent.domain.services.returns import credit_of, credit_shares, items_of, kept_units
+from commerce_agent.domain.value_objects.ids import ReturnId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.pricing import Refund, RefundItems, Share
 
@@ -57,6 +58,19 @@ def renew_credits(order: Order, returns: Collection[Return], *, at: datetime) ->
     for each in returns:
         if each.status is ReturnStatus.RECEIVED and not each.is_exchange:
             book_credit(order, each, at=at)
+
+
+def share_debt(order: Order, returns: Collection[Return]) -> dict[ReturnId, int]:
+    """Divide the debt of an order without provisional credits among its open returns.
+
+    Those that hold a credit come first, and those that are only requested come last.
+    """
+    left, parts = order.amount_due.amount, {}
+    for each in sorted(returns, key=lambda e: (not e.amounts, not e.received_at, e.is_exchange)):
+        if each.status.is_open and order.amount_due.amount:
+            parts[each.id] = min(left, sum(e.amount for e in credit_shares(order, each.lines)))
+            left -= parts[each.id]
+    return parts
 
 
 def before_credit(order: Order, order_return: Return) -> Order:

@@ -27,8 +27,11 @@ class ReturnProgress:
     is_completed: bool
 
 
-def return_progress(found: Return, order: Order, rights: Rights) -> ReturnProgress:
-    """Derive the actions from the transitions of `ReturnStatus`."""
+def return_progress(found: Return, order: Order, rights: Rights, payout: int) -> ReturnProgress:
+    """Derive the actions from the transitions of `ReturnStatus`.
+
+    ``payout`` is the money that completing it now would refund.
+    """
     can_become = found.status.can_become
     has_arrived = can_become(ReturnStatus.COMPLETED)
     can_replace = found.is_exchange and order.status is not OrderStatus.REFUNDED
@@ -42,7 +45,8 @@ def return_progress(found: Return, order: Order, rights: Rights) -> ReturnProgre
         ReturnAction.CLOSE: has_arrived,
     }
     possible = [each for each in ReturnAction if is_possible[each]]
-    allowed = (e for e in possible if e is not ReturnAction.REFUND or Rights.REFUND in rights)
+    may_complete = Rights.REFUND in rights or not payout
+    allowed = (each for each in possible if each is not ReturnAction.REFUND or may_complete)
     return ReturnProgress(
         awaited=next(iter(possible), None),
         actions=tuple(allowed) if Rights.WRITE in rights else (),

@@ -75,6 +75,6 @@ def start_of_day(moment: datetime, timezone: str, *, days_later: int = 0) -> dat
 
 def is_rest_overdue(order: Order, timezone: str, at: datetime) -> bool:
     """Check whether the day on which the rest was due is over. Customers are told only the day."""
-    if not order.is_on_credit or order.due_at is None:
+    if not order.owes_rest or order.due_at is None:
         return False
     return order.due_at < start_of_day(at, timezone)

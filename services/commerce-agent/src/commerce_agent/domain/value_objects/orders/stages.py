@@ -15,6 +15,8 @@ class Stage(StrEnum):
     READY_FOR_PICK_UP = "ready_for_pick_up"
     SHIPPED = "shipped"
     DELIVERED_UNPAID = "delivered_unpaid"
+    RETURN_RECEIVED = "return_received"
+    """A return has covered what was due, and is not completed yet."""
     COMPLETED = "completed"
     CANCELLING = "cancelling"
     """Cancelled as soon as it is certain that nothing was paid."""
@@ -32,7 +34,7 @@ class Stage(StrEnum):
     @property
     def goes_ahead(self) -> bool:
         """True once the shop may work on the order, unless it has been called off or undone."""
-        has_left = (Stage.SHIPPED, Stage.DELIVERED_UNPAID, Stage.COMPLETED)
+        has_left = (Stage.SHIPPED, Stage.DELIVERED_UNPAID, Stage.RETURN_RECEIVED, Stage.COMPLETED)
         return self.is_to_pack or self is Stage.READY_FOR_PICK_UP or self in has_left
 
 
@@ -57,6 +59,7 @@ class Action(StrEnum):
     APPROVE_REQUEST = "approve_request"
     DECLINE_REQUEST = "decline_request"
     REQUEST_RETURN = "request_return"
+    COMPLETE_RETURN = "complete_return"
     REFUND = "refund"
     TAKE_BACK = "take_back"
     CANCEL = "cancel"

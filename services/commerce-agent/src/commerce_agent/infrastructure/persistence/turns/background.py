@@ -113,7 +113,8 @@ BACKGROUND_SQL: Final = f"""
         'may_ask_change', EXISTS (
             SELECT {_RECENT_ORDERS} AND o.status IN ({sql_list(IN_PROGRESS_STATUSES)})
               AND o.fulfilment_status IN ('unfulfilled', 'processing')
-              AND (o.status <> 'confirmed' OR o.paid > 0 OR o.fulfilment_status = 'processing')),
+              AND (o.status <> 'confirmed' OR o.paid > 0 OR o.fulfilment_status = 'processing'
+                   OR o.adjustments -> 'exchange_of' IS NOT NULL)),
         'may_ask_return', EXISTS (
             SELECT {_RECENT_ORDERS} AND o.fulfilment_status IN ('shipped', 'delivered')),
         'with_returns', ARRAY(SELECT o.id {_RECENT_ORDERS} AND {_HAS_RETURN}),
@@ -127,6 +128,7 @@ BACKGROUND_SQL: Final = f"""
 """An expression over the snapshot's ``c``, ``shop`` and ``moment``.
 
 Many shops never mark an order as delivered, so a paid one counts as open for two weeks only.
+``may_ask_…`` only keep a tool out of the prompt. They may be true too often: `progress_of` decides.
 """
 
 

@@ -59,7 +59,10 @@ async def return_page(
     tenant = view.tenant_id
     found = await return_queries.get(tenant, return_id)
     original = await order_overviews.get(tenant, found.order_id)
-    replacement = found.replacement_id
+    replacement, payout, charge = found.replacement_id, 0, 0
+    if found.status is ReturnStatus.RECEIVED:
+        payout = sum(each.amount for each in await returns.refund_shares(tenant, return_id))
+        charge = await returns.closing_charge(tenant, return_id)
     return await view.page(
         "console/returns/return.html",
         order_return=found,
@@ -68,7 +71,9 @@ async def return_page(
         amounts=await returns.quote(tenant, return_id),
         photos=await return_queries.photo_paths(tenant, return_id, view.caller.viewer),
         policy=await returns.policy(tenant),
-        progress=return_progress(found, original.order, view.caller.order_rights),
+        progress=return_progress(found, original.order, view.caller.order_rights, payout),
+        payout=payout,
+        charge=charge,
     )
 
 

@@ -1,6 +1,7 @@
 """Console actions on a return: start it, decide it, receive its parcel, and replace or refund."""
 
 from collections.abc import Iterable
+from functools import partial
 from typing import Annotated, Any, Literal
 
 from fastapi import Form, Response
@@ -214,11 +215,12 @@ async def replace(
 async def refund_dialog(
     view: CurrentView, return_id: ReturnId, returns: Service[ReturnService]
 ) -> Response:
-    view.caller.require_right(Right.REFUND)
     values = await _load(view, return_id)
     order, shares = values["order"], await returns.refund_shares(view.tenant_id, return_id)
+    if payout := sum(each.amount for each in shares):
+        view.caller.require_right(Right.REFUND)
     paying = [each for each in await receipts_of(view, order.id) if order.id in each.gross_applied]
-    parts = split_refund(order, paying, sum(each.amount for each in shares))
+    parts = split_refund(order, paying, payout)
     values["accounts"] = await account_names(view)
     return view.fragment("console/returns/refund.html", shares=shares, parts=parts, **values)
 
@@ -230,7 +232,6 @@ async def refund(
     returns: Service[ReturnService],
     form: Annotated[RefundWayForm, Form()],
 ) -> Response:
-    view.caller.require_right(Right.REFUND)
     await returns.refund(
         view.tenant_id,
         return_id,
@@ -238,15 +239,21 @@ async def refund(
         by_hand=form.by_hand,
         method=form.method,
         paid_from=form.paid_from,
+        check_payout=partial(view.caller.require_right, Right.REFUND),
     )
     return done(_("The return is completed."))
 
 
 @router.get("/{return_id:uuid}/{step}")
 async def step_dialog(
-    view: CurrentView, return_id: ReturnId, step: Literal["refuse", "cancel", "close", "receive"]
+    view: CurrentView,
+    return_id: ReturnId,
+    step: Literal["refuse", "cancel", "close", "receive"],
+    returns: Service[ReturnService],
 ) -> Response:
-    return view.fragment(f"console/returns/{step}.html", **await _load(view, return_id))
+    values = await _load(view, return_id)
+    charge = await returns.closing_charge(view.tenant_id, return_id)
+    return view.fragment(f"console/returns/{step}.html", charge=charge, **values)
 
 
 async def _load(view: View, return_id: ReturnId) -> dict[str, Any]:

@@ -247,8 +247,8 @@ async def change_order(
 
     Edit, `show` and `confirm` the draft as usual. Confirming it cancels the original, which keeps
     its stock until then. Returns 409 `order_not_changeable` if the order is paid or being
-    prepared, and `payment_still_open` if the link could not be closed yet. Its part payments and
-    waiting proofs move to the new order.
+    prepared, `correction_waiting` while the customer asks to cancel it, and `payment_still_open` if
+    the link could not be closed yet. Its part payments and waiting proofs move to the new order.
     """
     return await orders.changes.start(tenant, order_id, notify=body is None or body.notify)
 

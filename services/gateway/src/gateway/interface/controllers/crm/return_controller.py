@@ -1,6 +1,7 @@
 """Routes for returns and exchanges, from the request to the refund or the replacement."""
 
 from dataclasses import asdict
+from functools import partial
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request, Response
@@ -235,11 +236,11 @@ async def refund_return(
     """Settle a received return, also in place of an exchange.
 
     `amounts.deducted` lowers what is due on the order, and only `amounts.surplus` is refunded. A
-    provider is asked in the background. Returns 403 `right_missing` to an agent if the shop does
-    not let agents refund.
+    provider is asked in the background. If money would be paid out, an agent without the right to
+    refund gets 403 `right_missing`.
     """
-    caller.require_right(Right.REFUND)
-    return await returns.refund(tenant, return_id, actor=caller.name, **body.model_dump())
+    check, way = partial(caller.require_right, Right.REFUND), body.model_dump()
+    return await returns.refund(tenant, return_id, actor=caller.name, check_payout=check, **way)
 
 
 async def photo_file(
