@@ -78,6 +78,7 @@ BODIES: dict[str, Any] = {
     "/record-payment": {"method": "cash", "amount": {"amount": 1, "currency": "IDR"}},
     "/reverse-payment": {"reason": "X"},
     "/refunds/{refund_id}/reverse": {"reason": "X"},
+    "/expenses": {"amount": {"amount": 1, "currency": "IDR"}, "category": "rent"},
     "/waive": {"reason": "X"},
     "/apply": {"order_id": str(new_id())},
     "/correct": {"method": "cash"},
@@ -414,7 +415,14 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         " VALUES ($2, $1, 'rahasia', $3, '', '{*}')",
         *(shop.id, ids["key"], ids["key"][-12:]),
     )
+    expense = await gateway_db.fetchval(
+        "INSERT INTO expenses"
+        " (tenant_id, id, source, source_id, position, category, amount, currency, note)"
+        " VALUES ($1, $2, 'manual', $2, 0, 'rent', 1, 'IDR', 'rahasia') RETURNING id",
+        *(shop.id, new_id()),
+    )
     return shop, {
+        "expense_id": str(expense),
         "key_id": ids["key"],
         "device_id": str(new_id()),
         "job_id": ids["job"],

@@ -17,7 +17,7 @@ NOT_AUDITED = {
     # histories of their own; the payment or price that results is audited
     "order_lines", "order_numbers", "stock_movements", "ledger_entries", "payment_events",
     "payment_proofs", "sandbox_payments", "reconciliations", "import_runs", "voucher_misses",
-    "sale_entries", "returns", "import_changes", "shipments", "message_charges",
+    "sale_entries", "import_changes", "shipments", "message_charges",
     "former_member_names",
     # the platform's bookkeeping
     "audit_log", "alert_senders", "dead_letters", "domain_events", "early_events", "embeddings",

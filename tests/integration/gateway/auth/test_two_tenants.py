@@ -96,6 +96,7 @@ THEIRS = {
     "id": "product_id",  # a goods receipt's, which the caller chooses
     "assignee": "user_id",
     "actor_id": "user_id",
+    "member_id": "user_id",
     "subject_id": "product_id",
     "watcher": "user_id",
     "photo_product_id": "product_id",

@@ -33,6 +33,7 @@ async def test_a_sale_from_the_basket_to_the_confirmation(orders_api: OrdersApi)
             "options": [],
             "note": "",
             "price_kind": "regular",
+            "is_custom": False,
             "regular_unit_price": {"amount": 65_000, **rupiah},
         }
     ]

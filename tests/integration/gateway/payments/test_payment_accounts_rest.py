@@ -58,6 +58,8 @@ async def test_an_account_is_connected_changed_and_forgotten_and_tells_no_key(
         "is_default": True,
         "simulated_only": False,
         "uses_invoices": False,
+        "fee": 0,
+        "fee_percent": 0,
         "version": 1,
         "webhook_url": "http://127.0.0.1:8000/v1/crm/webhook/payments/midtrans/"
         f"{shop.id}/{account['id']}",

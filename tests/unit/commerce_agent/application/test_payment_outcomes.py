@@ -115,7 +115,7 @@ class Shop:
     async def find_by_source(self, key: str) -> Ticket | None:
         return self.tickets.get(key)
 
-    async def next_number(self) -> int:
+    async def next_number(self, _customer) -> int:
         return len(self.tickets) + 1
 
     def add(self, ticket: Ticket) -> None:

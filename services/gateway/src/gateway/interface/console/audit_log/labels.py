@@ -33,6 +33,7 @@ FIELDS: Final = {
     "hand_over_rules": N_("Hand-over rules"),
     "hand_over_words": N_("Hand-over words"),
     "llm_config_name": N_("AI model"),
+    "books_since": N_("Start of the present report rules"),
     "checking_model": N_("Checking model"),
     "checking_off": N_("No checking model"),
     "ai_paused_at": N_("AI paused"),

@@ -97,7 +97,7 @@ class ItemsForm(FormModel):
             for row, (product_id, variant_id, quantity) in enumerate(rows)
         ]
 
-    def items(self, currency: str) -> list[OrderItem]:
+    def items(self, currency: str = "IDR") -> list[OrderItem]:
         return [each for each in self.rows(currency) if each.quantity]
 
 
@@ -247,8 +247,8 @@ async def preview(
     form: Annotated[OrderForm, Form()],
     add_product: ProductId | None = None,
     add: VariantId | None = None,
-    add_custom: bool = False,
     remove_row: int | None = None,
+    add_custom: bool = False,
 ) -> Response:
     """Draw the lines and the total again, after a change to the form."""
     items = [each for row, each in enumerate(form.items(view.shop.currency)) if row != remove_row]
