@@ -58,4 +58,16 @@ RECEIPTS = (
         tests=(DAYS,),
         says="assert days[day] == before[day], day",
     ),
+    Mutant(
+        name="return-hidden-by-refund",
+        breaks="a return stays among the best sellers if other units were refunded before",
+        file=f"{SERVICES}/payments/refunds.py",
+        old="is_outside_returns=is_outside)",
+        new="is_outside_returns=False)",
+        tests=(
+            "tests/integration/gateway/reports/test_profit.py"
+            "::test_a_refunded_unit_and_another_that_comes_back_both_leave_the_best_sellers",
+        ),
+        says='ranking("top-products", "units", "sales") == [(5, idr(500_000))]',
+    ),
 )

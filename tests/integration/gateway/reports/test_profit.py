@@ -147,6 +147,18 @@ async def test_a_return_and_its_refund_leave_the_best_sellers_once(shirts):
     assert await shirts.profits() == (0, 0)
 
 
+async def test_a_refunded_unit_and_another_that_comes_back_both_leave_the_best_sellers(shirts):
+    order = await shirts.shipped(M=10)
+    await shirts.refund(order, 2)
+
+    returned = await shirts.received(order, "M", quantity=3)
+    assert await shirts.ranking("top-products", "units", "sales") == [(5, idr(500_000))]
+
+    await shirts.step(returned, "close")
+    await shirts.refund(order, 3)  # the closed return is paid after all
+    assert await shirts.ranking("top-products", "units", "sales") == [(5, idr(500_000))]
+
+
 async def test_an_even_swap_changes_nothing(shirts):
     await shirts.must("PUT", "/tax", {"name": "PPN", "percent": 11})
     order = await shirts.shipped(M=1)

@@ -117,7 +117,8 @@ def record_refund(
         for part in (requested, other)
     ]
     earlier = Refund(tuple(_unrecorded(_unrefunded(order), left)), at)
-    added = (earlier, *(Refund(tuple(each), at, id=refund_id) for each in taken))
+    entry = Refund((), at, id=refund_id, is_outside_returns=refunds.is_outside_returns)
+    added = (earlier, *(replace(entry, shares=tuple(each)) for each in taken))
     done = (*refunds.done, *(each for each in added if each.shares))
     owed = _without(owed, requested)
     is_open = _sum(owed) and amount < left

@@ -56,6 +56,13 @@ def require_outside_returns(order: Order, returns: Collection[Return]) -> None:
         raise ReturnUnderWay
 
 
+def may_pay_ended_return(order: Order, returns: Collection[Return]) -> bool:
+    """Check whether the requested refund has lines of a return that ended without its money."""
+    closed = _unbooked(order, (each for each in returns if each.is_closed), closed=True)
+    unpaid = closed + (_completed(returns) - _refunded(order))
+    return bool(unpaid & _units(order, order.refunds.owed))
+
+
 def items_of(lines: Iterable[ReturnLine]) -> RefundItems:
     return RefundItems(lines={each.line_id: each.quantity for each in lines})
 

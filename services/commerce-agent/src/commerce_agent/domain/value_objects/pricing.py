@@ -305,6 +305,8 @@ class Refund:
     """The return that a credit is for."""
     id: UUID | None = None
     """The id of the payouts, if staff paid it themselves."""
+    is_outside_returns: bool = False
+    """True if its units cannot be those of a return, so that the reports count both."""
 
     @property
     def amount(self) -> int:
@@ -326,6 +328,8 @@ class Refunds:
     """What is not yet paid out of that refund. Several receipts can each pay a part of it."""
     restock: bool | None = None
     """Whether its units return to stock; ``None`` if they do unless they have left the shop."""
+    is_outside_returns: bool = False
+    """As in `Refund`, for the requested one."""
     undone: tuple[Refund, ...] = ()
     """Reversed refunds, each with its negation, which the reports count on their own days."""
 

@@ -21,7 +21,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
 from commerce_agent.domain.entities.payments.payout import Payout
 from commerce_agent.domain.services.refund_shares import ask_refund, ask_refund_amount
-from commerce_agent.domain.services.returns import require_outside_returns
+from commerce_agent.domain.services.returns import may_pay_ended_return, require_outside_returns
 from commerce_agent.domain.value_objects.ids import OrderId, RefundId, ReturnId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.pricing import (
@@ -182,8 +182,12 @@ async def _note(
             raise RefundInProgress
         if request.items is None:
             ask_refund_amount(order, lost, restock=request.restock)
-    for order in (each for each in paid if each.fulfilment_status.is_dispatched):
-        require_outside_returns(order, await uow.returns.of_order(order.id))
+    for order in paid:
+        is_out = order.fulfilment_status.is_dispatched
+        returns = await uow.returns.of_order(order.id) if is_out else ()
+        require_outside_returns(order, returns)
+        is_outside = not (request.return_id or may_pay_ended_return(order, returns))
+        order.refunds = replace(order.refunds, is_outside_returns=is_outside)
     if request.restock and not any(each.units for order in paid for each in order.refunds.owed):
         raise NothingToRestock
 

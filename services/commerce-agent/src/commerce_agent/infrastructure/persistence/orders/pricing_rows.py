@@ -109,10 +109,12 @@ def refunds_row(refunds: pricing.Refunds) -> Row:
         | ({"is_credit": True} if each.is_credit else {})
         | ({"return_id": str(each.return_id)} if each.return_id else {})
         | ({"id": str(each.id)} if each.id else {})
+        | ({"is_outside_returns": True} if each.is_outside_returns else {})
         | ({"is_undone": True} if each in refunds.undone else {})
         for each in (*refunds.done, *refunds.undone)
     ]
-    row = {"done": done, "asked": refunds.asked, "owed": [asdict(each) for each in refunds.owed]}
+    row: Row = {"done": done, "asked": refunds.asked, "owed": list(map(asdict, refunds.owed))}
+    row["is_outside_returns"] = refunds.is_outside_returns
     restock: Row = {} if refunds.restock is None else {"restock": refunds.restock}
     return {name: value for name, value in row.items() if value} | restock
 
@@ -125,6 +127,7 @@ def to_refunds(row: Mapping[str, Any]) -> pricing.Refunds:
         asked=row.get("asked", {}),
         owed=tuple(pricing.Share(**share) for share in row.get("owed", ())),
         restock=row.get("restock"),
+        is_outside_returns=row.get("is_outside_returns", False),
     )
 
 
@@ -136,4 +139,5 @@ def _to_refund(row: Mapping[str, Any]) -> pricing.Refund:
         row.get("is_credit", False),
         UUID(row["return_id"]) if "return_id" in row else None,
         UUID(row["id"]) if "id" in row else None,
+        row.get("is_outside_returns", False),
     )

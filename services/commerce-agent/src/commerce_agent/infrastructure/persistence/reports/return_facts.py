@@ -23,9 +23,9 @@ LINES: Final = """
 
 SHARES: Final = """
     SELECT r.at, CASE WHEN r.is_exchange THEN 'exchange' WHEN r.is_credit THEN 'credit'
-                      ELSE 'refund' END AS kind, s.*
+                      ELSE 'refund' END AS kind, r.is_outside_returns, s.*
     FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb,
-                                                     is_exchange boolean, is_credit boolean),
+            is_exchange boolean, is_credit boolean, is_outside_returns boolean),
         jsonb_to_recordset(r.shares) s (item text, quantity int, net int8, service int8, tax int8,
                                         discount int8, restocked int)
 """
@@ -33,11 +33,11 @@ SHARES: Final = """
 
 TAKEN: Final = f"""
     SELECT greatest(at, o.paid_at) AS at, kind, item, quantity, net, service, tax, discount,
-           restocked
+           restocked, is_outside_returns
     FROM ({SHARES}) shares
     WHERE (at >= o.refunds_from OR kind <> 'refund') AND at <= coalesce(o.reversed_at, 'infinity')
     UNION ALL
-    SELECT o.refunded_at, 'rest', NULL, 0, 0, 0, 0, 0, 0 WHERE o.refunded_at IS NOT NULL
+    SELECT o.refunded_at, 'rest', NULL, 0, 0, 0, 0, 0, 0, false WHERE o.refunded_at IS NOT NULL
 """  # noqa: S608 - constants
 """The shares that the sale ``o`` counts, none before it was paid. When it is refunded in full, a
 row of the kind ``rest`` stands for whatever they have left of it."""
@@ -79,10 +79,12 @@ GOODS_BACK: Final = f"""
         FROM ({LINES}) lines WHERE variant_id IS NOT NULL GROUP BY 1, 2
     ) v, LATERAL (
         SELECT at, least(sum(units) OVER w, v.units) AS units,
-               least(sum(sales) OVER w, v.sales) AS sales, sum(arrived) OVER w AS arrived,
+               least(sum(sales) OVER w, v.sales) AS sales,
+               least(sum(arrived) OVER w, v.units) AS arrived,
                sum(CASE WHEN at < o.books_since THEN units ELSE 0 END) OVER w AS earlier
         FROM (
-            SELECT t.at, t.kind, t.quantity, t.quantity * l.unit_price, 0
+            SELECT t.at, t.kind, t.quantity, t.quantity * l.unit_price,
+                   CASE WHEN t.is_outside_returns THEN t.quantity ELSE 0 END
             FROM ({TAKEN}) t JOIN ({LINES}) l ON t.item = (l.position + 1)::text
             WHERE l.variant_id = v.variant_id AND (t.at >= o.books_since OR t.kind = 'exchange')
             UNION ALL
@@ -104,7 +106,8 @@ GOODS_BACK: Final = f"""
     ) f (metric, key, total)
 """  # noqa: S608 - constants
 """Running totals of the units of ``o`` that are no longer sold: those in entries or those that
-arrived, whichever are more, so that a return and its refund count once."""
+arrived, whichever are more, so that a return and its refund count once. A refund that
+``is_outside_returns`` is among both, so it adds to the returns."""
 
 RETURN_FIGURES: Final = f"""
     return_figures AS (
