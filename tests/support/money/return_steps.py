@@ -1,109 +1,149 @@
-"""The random steps of returns and exchanges, added to those of `steps`."""
+"""The random steps of returns and exchanges, on paid and on unpaid orders."""
 
 from collections import Counter
+from dataclasses import replace
+from fractions import Fraction
 
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.domain.entities.order_return import ReturnReason
-from tests.support.money.model import Parcel, Sale
-from tests.support.money.steps import NotNow, Steps, step
+from commerce_agent.domain.services.pricing import ChargeKind, sum_of
+from tests.support.money.records import Entry, Parcel
+from tests.support.money.refund_steps import RefundSteps
+from tests.support.money.steps import step
+from tests.support.money.terms import CUSTOM, PRICES
 
 
-class StepsWithReturns(Steps):
+def tax_of(order):
+    return sum_of((*order.charges, *order.included_charges), ChargeKind.TAX)
+
+
+class ReturnSteps(RefundSteps):
     async def do(self, name, parcel, **more):
-        service = ReturnService(self.shop.orders.uow)
+        """Take a step of a return. An unpaid order's open credits are booked anew after each."""
+        self.drop_credits(parcel.sale)
+        service = ReturnService(self.uow)
         return await getattr(service, name)(self.tenant, parcel.id, actor="Dewi", **more)
 
-    async def approved(self, *, is_exchange):
-        """Deliver a paid order if need be, and approve a return of some of its units."""
-        orders, model = self.shop.orders, self.model
-        sale = self.sale("paid", where=lambda s: s.remaining and not model.is_returning(s))
-        if model.paid(sale) < 1_000:  # a unit's share may be nothing
-            raise NotNow
+    async def approved(self, state, *, is_exchange):
+        """Deliver an order if need be, and approve a return of some of its units."""
+
+        def skus(sale):
+            return sorted(sale.kept.keys() - ({CUSTOM} if is_exchange else set()))
+
+        sale = self.sale(state, where=skus)
+        if sale.state == "confirmed" and not sale.is_cash and self.model.due(sale):
+            await self.collect_later(sale)
         if not sale.has_left:
-            await orders.ship(self.tenant, sale.id)
-        if sale.stage != "delivered":
-            await orders.deliver(self.tenant, sale.id)
-        sale.stage, sku = "delivered", self.pick(sorted(sale.remaining))
-        count = self.note(self.rng.randint(1, sale.remaining[sku]))
-        wanted = self.rng.choice(self.product.variants) if is_exchange else None
-        [line] = [
-            each for each in (await orders.get(self.tenant, sale.id)).lines if each.sku == sku
-        ]
+            await self.move(sale, "shipped")
+        if sale.stage != "delivered" and (sale.is_pick_up or self.rng.random() < 0.5):
+            await self.move(sale, "delivered")
+        sku, wanted = self.pick(skus(sale)), self.rng.choice(list(PRICES)) if is_exchange else None
         item = ReturnItem(
-            line_id=line.id,
-            quantity=count,
+            line_id=(await self.line_ids(sale))[sku],
+            quantity=self.rng.randint(1, sale.kept[sku]),
             reason=ReturnReason.OTHER,
-            wanted_variant_id=wanted and wanted.id,
+            wanted_variant_id=self.variants.get(wanted),
         )
-        asked = await ReturnService(orders.uow).request(self.tenant, sale.id, [item], actor="Dewi")
-        await self.do("approve", asked)
-        model.parcels.append(Parcel(asked.id, sale, line.id, sku, count, wanted and wanted.sku))
-        return self.note(model.parcels[-1])
-
-    async def received(self, *, is_exchange):
-        """Let a parcel arrive whose order can give up money, and take it off the open ones."""
-        held = [each for each in self.model.receipts if each.unapplied]
-
-        def can_end(parcel):
-            sale = parcel.sale
-            is_free = parcel.wanted if is_exchange else not any(r.applied[sale] for r in held)
-            return sale.state == "paid" and self.model.paid(sale) >= 1_000 and is_free
-
-        parcel = self.pick(filter(can_end, self.model.parcels))
-        lost = self.note(self.rng.randint(0, parcel.count))
-        await self.do("receive", parcel, written_off={parcel.line_id: lost})
-        parcel.sale.restocked += Counter({parcel.sku: parcel.count - lost})
-        self.model.parcels.remove(parcel)
-        return parcel
+        asked = await ReturnService(self.uow).request(self.tenant, sale.id, [item], actor="Dewi")
+        parcel = self.note(Parcel(asked.id, sale, item.line_id, sku, item.quantity, wanted))
+        await self.do("approve", parcel)
+        sale.parcels.append(parcel)
+        await self.renew_credits(sale)
 
     @step(2)
     async def approve_a_return(self):
-        await self.approved(is_exchange=False)
+        await self.approved("paid", is_exchange=False)
 
-    @step(4)
+    @step(3)
     async def approve_an_exchange(self):
-        await self.approved(is_exchange=True)
+        await self.approved("paid", is_exchange=True)
+
+    @step(2)
+    async def approve_an_unpaid_return(self):
+        await self.approved("confirmed", is_exchange=False)
+
+    @step(2)
+    async def approve_an_unpaid_exchange(self):
+        await self.approved("confirmed", is_exchange=True)
 
     @step(1)
     async def cancel_a_return(self):
-        await self.do("cancel", parcel := self.pick(self.model.parcels))
-        self.model.parcels.remove(parcel)
+        parcel = self.pick(each for each in self.model.parcels if not each.arrived)
+        await self.do("cancel", parcel)
+        parcel.sale.parcels.remove(parcel)
+        await self.renew_credits(parcel.sale)
 
-    @step(2)
-    async def refund_a_return(self):
-        parcel = await self.received(is_exchange=False)
-        done = await self.do("refund", parcel)
+    @step(4)
+    async def receive_a_return(self, parcel=None):
+        parcel = parcel or self.pick(each for each in self.model.parcels if not each.arrived)
+        lost = self.note(self.rng.randint(0, parcel.count))
+        await self.do("receive", parcel, written_off={parcel.line_id: lost})
+        parcel.arrived, parcel.restocked = True, parcel.units - Counter({parcel.sku: lost})
+        await self.renew_credits(parcel.sale)
+
+    async def arrived(self, parcel, where):
+        parcel = parcel or self.pick(filter(where, self.model.parcels))
+        if not parcel.arrived:
+            await self.receive_a_return(parcel)
+        return parcel
+
+    @step(1)
+    async def close_a_return(self):
+        await self.do("close", parcel := await self.arrived(None, lambda _: True))
+        parcel.is_open, parcel.is_closed = False, True
+        await self.renew_credits(parcel.sale)
+
+    @step(3)
+    async def refund_a_return(self, parcel=None):
+        """Its worth lowers what is due, and only the rest is paid out."""
+        parcel = await self.arrived(parcel, lambda each: not self.model.has_surplus(each.sale))
+        sale, method = parcel.sale, self.way_out(*self.paying(parcel.sale))
+        done = await self.do("refund", parcel, method=method)
         for row in await self.shop.db.fetch(
             "SELECT id FROM payments WHERE refund_asked > refunded"
         ):
             await self.shop.checks.check(self.tenant, row["id"])
-        returned = dict(await self.shop.db.fetch("SELECT id, refunded FROM payments"))
-        parts = {each: returned[each.id] - each.returned for each in self.model.receipts}
-        for receipt, part in parts.items():
-            assert 0 <= part <= receipt.applied[parcel.sale]
-            self.model.pay_out(receipt, part, parcel.sale)
-        assert sum(parts.values()) == self.note(done.amounts.credit)
-        self.model.refunded(parcel.sale, done.amounts.credit, parcel.units, False)
+        if sale.state != "refunded":
+            self.check_worth(sale, parcel.units, self.note(done.amounts.credit))
+        await self.book_credit(parcel)
+        parcel.is_open, parts = False, await self.parts_paid(sale)
+        deducted = parcel.credit.amount if parcel.credit else 0
+        assert sum(parts.values()) == done.amounts.credit - deducted
+        self.model.end_if_settled(sale)
+        if parts:
+            await self.paid_out(
+                sale, parts, method, units=parcel.units, restock=False, parcel=parcel
+            )
+        await self.renew_credits(sale)
 
     @step(4)
-    async def send_a_replacement(self):
-        """The product prices the credit; the model moves it, from the oldest receipt on."""
-        parcel = await self.received(is_exchange=True)
-        done, old = await self.do("replace", parcel), parcel.sale
+    async def send_a_replacement(self, parcel=None):
+        """The returned units' debt is dropped, and their money moves to the replacement."""
+        parcel = await self.arrived(parcel, lambda e: e.wanted and e.sale.state != "refunded")
+        model, old = self.model, parcel.sale
+        done = await self.do("replace", parcel)
         order = await self.shop.orders.get(self.tenant, done.replacement_id)
-        credit, price = self.note((done.amounts.credit, order.total.amount))
-        assert parcel.wanted != parcel.sku or price == credit
-        units, name = Counter({parcel.wanted: parcel.count}), f"O{len(self.model.sales)}"
-        new = Sale(order.id, self.note(name), old.customer, order.payment_method, price, units)
-        new.is_replacement, new.state = True, "confirmed" if price else "paid"
-        self.model.sales.append(new)
-        old.refunded, old.exchanged = old.refunded + credit, old.exchanged + credit
-        old.refunded_units += parcel.units
-        old.exchanged_units += parcel.count
-        for receipt in sorted(self.model.receipts, key=lambda each: each.id):
-            taken = min(credit, receipt.applied[old])
-            receipt.applied[old] -= taken
-            credit -= taken
-            if carried := min(taken, self.model.due(new)):
-                self.model.apply(receipt, new, carried)
-        assert credit == 0
+        self.check_worth(old, parcel.units, worth := self.note(done.amounts.credit))
+        await self.book_credit(parcel)
+        parcel.is_open, parcel.is_replaced = False, True
+        moved = worth - (parcel.credit.amount if parcel.credit else 0)
+
+        units = Counter({parcel.wanted: parcel.count})
+        terms = old.terms.of_replacement(old.bill)
+        bill = terms.bill(units)
+        if parcel.wanted == parcel.sku:  # an even swap costs what the units were worth
+            price = worth if terms.includes_tax else worth - tax_of(order)
+            rates = terms.kept_rates | {parcel.sku: 1 - Fraction(price, bill.subtotal)}
+            terms = replace(terms, kept_rates=rates)
+            assert not old.is_plain or abs(tax_of(order) - bill.tax) <= 2 or old.is_replacement
+            bill = replace(bill, goods=worth, total=worth, tax=tax_of(order))
+        new = self.add_sale(order, terms, bill, units)
+        new.is_replacement, new.state = True, "confirmed" if bill.total else "paid"
+        new.collect_later = old.state == "confirmed" and old.collect_later and bill.total > moved
+
+        if not model.due(old):
+            old.state = "paid"
+        if not (parcel.credit and parcel.credit.units):
+            old.entries.append(Entry("exchange", moved, parcel.units, parcel))
+        model.carry(model.take_off(old, moved), new)
+        await self.renew_credits(old)

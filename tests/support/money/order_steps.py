@@ -1,0 +1,170 @@
+"""The random steps that place, correct, send and cancel orders. The model prices each basket."""
+
+from collections import Counter
+from dataclasses import replace
+
+from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
+from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
+from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.domain.value_objects.delivery import PICK_UP
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from tests.support.commerce.payments.methods import HOME
+from tests.support.money.records import Sale
+from tests.support.money.steps import VOUCHER, NotNow, Steps, idr, step
+from tests.support.money.terms import CUSTOM, CUSTOM_PRICE, PRICES, SHIPPING
+
+FOLLOWING = {"unfulfilled": "processing", "processing": "shipped", "shipped": "delivered"}
+
+
+class OrderSteps(Steps):
+    def item(self, sku):
+        if sku == CUSTOM:
+            return {"name": CUSTOM, "unit_price": idr(CUSTOM_PRICE)}
+        return {"product_id": self.product.id, "variant_id": self.variants[sku]}
+
+    def add_sale(self, order, terms, bill, units):
+        model, method = self.model, order.payment_method
+        name = f"O{len(model.sales)}"
+        sale = Sale(order.id, name, order.customer_id, method, order.is_pick_up, terms, bill, units)
+        model.sales.append(sale)
+        self.note(f"{name} {method} {dict(units)} {bill.total}")
+        return sale
+
+    async def confirm(self, draft, units, *, has_voucher):
+        shown = await self.shop.orders.show(self.tenant, draft.id)
+        order = await self.shop.orders.confirm(self.tenant, draft.id, shown.recap)
+        terms = replace(
+            self.model.terms_on(self.now.date()),
+            method=order.payment_method,  # a deposit rules out cash
+            shipping=0 if order.is_pick_up else SHIPPING,
+            has_voucher=has_voucher,
+        )
+        bill = terms.bill(units)
+        # A voucher that gives nothing now is not among the order's terms.
+        return self.add_sale(order, replace(terms, has_voucher=bill.discount > 0), bill, units)
+
+    @step(9)
+    async def place(self):
+        orders, rng = self.shop.orders, self.rng
+        method = rng.choice(["link", "bank_transfer", "cash", "cod", "cod"])
+        units = Counter({k: rng.randint(1, 3) for k in rng.sample(list(PRICES), rng.randint(1, 2))})
+        units += Counter({CUSTOM: rng.choice([0, 0, 0, 1, 2])})
+        [customer] = rng.choices(self.customers, (3, 1))
+        draft = await orders.open_draft(self.tenant, customer)
+        for sku, count in units.items():
+            await orders.add(self.tenant, draft.id, OrderItem(quantity=count, **self.item(sku)))
+        is_sent = method == "cod" or (method != "cash" and rng.random() < 0.3)
+        await orders.set_delivery(self.tenant, draft.id, HOME if is_sent else PICK_UP)
+        await orders.set_payment_method(self.tenant, draft.id, PaymentMethod(method))
+        terms = replace(self.model.terms_on(self.now.date()), has_voucher=rng.random() < 0.5)
+        if has_voucher := terms.bill(units).discount > 0:
+            await OrderAdjustmentService(self.uow).apply_voucher(self.tenant, draft.id, VOUCHER)
+        costs = await self.average_costs()
+        sale = await self.confirm(draft, units, has_voucher=self.note(has_voucher))
+        assert (await self.unit_costs())[sale.id].items() <= costs.items()
+
+    @step(3)
+    async def change(self):
+        """The new order has today's terms and takes over the money. The rest is unapplied."""
+        model = self.model
+
+        def is_changeable(sale):
+            is_held = any(each.unapplied or each.fees[sale] for each in model.receipts_of(sale))
+            is_fixed = sale.is_replacement or (sale.baskets and model.paid(sale))
+            return sale.stage == "unfulfilled" and not (is_held or is_fixed)
+
+        old = self.sale("confirmed", where=is_changeable)
+        draft = await self.shop.orders.changes.start(self.tenant, old.id)
+        line, units = draft.lines[0], old.units.copy()
+        units[line.sku or line.name] = quantity = self.rng.randint(1, 4)
+        await self.shop.orders.set_quantity(self.tenant, draft.id, line.id, quantity)
+        new = await self.confirm(draft, units, has_voucher=old.terms.has_voucher)
+        old.state, new.collect_later = "cancelled", old.collect_later
+        model.carry(reversed(model.take_off(old, model.held(old))), new)
+
+    async def correct_to(self, sale, units, bill):
+        """Correct an order to these units, of which the refunded ones stay as they are."""
+        refunded = sale.units - sale.remaining
+        wanted, is_free = units - refunded, sale.state == "paid" and not self.model.paid(sale)
+        if not (wanted and units >= refunded) or bill.total <= sale.taken_off() or is_free:
+            raise NotNow
+        self.note(f"{dict(units)} {bill.total}")
+        ids = await self.line_ids(sale)
+        items = [ItemChange(line_id=ids[sku], quantity=wanted[sku]) for sku in ids]
+        items += [ItemChange(quantity=n, **self.item(k)) for k, n in wanted.items() if k not in ids]
+        correction = Correction(request=CorrectionRequest(items=tuple(items)), actor="Dewi")
+        await CorrectionService(self.uow, shipping=None).correct(self.tenant, sale.id, correction)
+        self.model.correct(sale, units, bill)
+
+    @step(7)
+    async def correct_items(self):
+        """The order costs what its new basket would have cost when it was placed."""
+        sale = self.sale("paid", "confirmed", where=lambda s: not s.has_left)
+        units = Counter({sku: self.rng.randint(0, 3) for sku in PRICES})
+        units += Counter({CUSTOM: self.rng.choice([0, 0, 1])}) + (sale.units - sale.remaining)
+        earlier = [bill for had, bill in [*sale.baskets, (sale.units, sale.bill)] if had == units]
+        await self.correct_to(sale, units, earlier[0] if earlier else sale.terms.bill(units))
+
+    @step(3)
+    async def undo_a_correction(self):
+        sale = self.sale("paid", "confirmed", where=lambda s: s.baskets and not s.has_left)
+        await self.correct_to(sale, *self.rng.choice(sale.baskets))
+
+    @step(2)
+    async def collect_later(self, sale=None):
+        sale = sale or self.sale("confirmed", where=self.model.due)
+        await self.deposits.collect_later(self.tenant, sale.id, actor="Dewi")
+        sale.collect_later = True
+
+    async def move(self, sale, stage):
+        orders = self.shop.orders
+        do = {"processing": orders.prepare, "shipped": orders.ship, "delivered": orders.deliver}
+        await do[stage](self.tenant, sale.id)
+        sale.stage = self.note(stage)
+
+    @step(5)
+    async def fulfil(self):
+        def can_go_on(sale):
+            is_free_to_go = sale.is_cash or sale.collect_later
+            may = self.model.runs_unpaid(sale) and (is_free_to_go or sale.stage == "unfulfilled")
+            return sale.stage in FOLLOWING and (may or sale.state == "paid")
+
+        sale = self.sale("confirmed", "paid", where=can_go_on)
+        skips = sale.stage == "unfulfilled" and (sale.is_cash or sale.state == "paid")
+        await self.move(
+            sale, "shipped" if skips and self.rng.random() < 0.6 else FOLLOWING[sale.stage]
+        )
+
+    async def end(self, sale, do, *, keep_deposit):
+        await do(self.tenant, sale.id, actor="Dewi", keep_deposit=self.note(keep_deposit))
+        self.model.cancel(sale, keep_deposit=keep_deposit)
+
+    @step(1)
+    async def cancel_unpaid(self):
+        def can_cancel(sale):
+            is_back = sale.is_all_back and all(each.arrived for each in sale.parcels)
+            return not self.model.paid(sale) and (is_back or not sale.has_left)
+
+        sale = self.sale("confirmed", where=can_cancel)
+        await self.end(sale, self.shop.orders.cancel, keep_deposit=False)
+
+    @step(1)
+    async def cancel_and_release_the_deposit(self):
+        sale = self.sale("confirmed", where=lambda s: not s.has_left and self.model.paid(s))
+        await self.end(sale, self.shop.orders.cancel, keep_deposit=False)
+
+    @step(1)
+    async def cancel_and_keep_the_deposit(self):
+        sale = self.sale("confirmed", where=lambda s: not s.has_left and self.model.paid(s))
+        await self.end(sale, self.shop.orders.cancel, keep_deposit=True)
+
+    @step(1)
+    async def take_back(self):
+        sale = self.sale(
+            "confirmed",
+            where=lambda s: (s.is_cash or s.collect_later) and all(e.arrived for e in s.parcels),
+        )
+        if not sale.has_left:
+            await self.move(sale, "shipped")
+        await self.end(sale, self.shop.cash.take_back, keep_deposit=self.rng.random() < 0.5)
