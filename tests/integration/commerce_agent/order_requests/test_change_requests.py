@@ -149,3 +149,13 @@ async def test_the_customer_hears_that_the_wanted_size_is_sold_out(shop_chat, st
     answer = await shop_chat.say("ganti sage L", SEARCH, request(items=items), OK)
 
     assert "Sage / L (stoknya sedang habis)" in answer
+
+
+async def test_an_unpaid_replacement_is_changed_by_request(shop_chat, staff):
+    await staff.placed({M: 1})
+    await shop_chat.settle()
+    await staff.db.execute("""UPDATE orders SET adjustments = '{"exchange_of": "KB-2612-0001"}'""")
+
+    await shop_chat.say("mau ubah penerima", OK)
+
+    assert "request_order_change" in shop_chat.model.offered[-1]

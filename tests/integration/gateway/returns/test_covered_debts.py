@@ -1,4 +1,4 @@
-"""Returns that lower or cover the debt for ten shirts at Rp100.000, over REST and in the console."""
+"""Returns that lower or cover the debt for ten shirts at Rp100.000."""
 
 import pytest
 
@@ -41,6 +41,10 @@ async def test_nothing_is_collected_once_a_return_covers_the_debt(dresses, http,
     assert (await dresses.must("GET", "/receivables"))["data"] == []
     page = await text_of(http, f"/console{url}", owner)
     assert ("Complete the return" in page, "Due date" in page) == (True, False)
+    dialog = await text_of(http, f"/console{url}/record-payment", owner)
+    assert ("record the full remittance" if method else "Nothing is due") in dialog
+    less = await dresses.ask("POST", f"{url}/record-payment", {"method": "cash", "amount": idr(1)})
+    assert less.status_code == (422 if method else 409)
     assert "Rp188.000" in await text_of(http, f"/console/returns/{received['id']}", owner)
 
     await dresses.must("POST", f"{url}/record-payment", {"method": "cash", "amount": idr(112_000)})

@@ -153,8 +153,8 @@ class ManualPaymentService:
             order, at = await uow.orders.get(order_id), await uow.now()
             require_payable(order)
             require_waivable(order)
-            if rest := order.outstanding.amount:
-                order.write_off(rest, WriteOffKind.WAIVED, reason=reason, actor=actor, at=at)
+            rest = order.outstanding.amount
+            order.write_off(rest, WriteOffKind.WAIVED, reason=reason, actor=actor, at=at)
             await end_if_settled(uow, order, actor=actor, at=at, by_credit=not order.paid)
             await uow.commit()
         await self.close_links(tenant_id, [order_id])

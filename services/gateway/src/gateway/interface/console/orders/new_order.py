@@ -185,6 +185,7 @@ async def new_order_page(
     tenant_id = view.tenant_id
     if (replaced := await _find_order(view, replaces)) is not None:
         require_changeable(replaced)
+        replaced.require_not_asked_to_cancel()
         customer, conversation = replaced.customer_id, None
     if conversation is not None:
         customer = (await view.conversation_queries.get(tenant_id, conversation)).customer_id
