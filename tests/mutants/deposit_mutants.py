@@ -18,6 +18,18 @@ DEPOSITS = (
         says="two orders wait for the same amount",
     ),
     Mutant(
+        name="fee-missing-from-deposit",
+        breaks="a customer is asked again for what a bank kept of her deposit",
+        file=f"{AGENT}/domain/entities/orders/settlement.py",
+        old="max(self.deposit - self.settled, 0)",
+        new="max(self.deposit - self.paid, 0)",
+        tests=(
+            "tests/integration/commerce_agent/payments/test_deposits.py"
+            "::test_a_banks_fee_is_no_missing_part_of_the_deposit",
+        ),
+        says="assert dues_of(order) == (65_000, 65_000, 65_000)",
+    ),
+    Mutant(
         name="deposit-rounded-above-total",
         breaks="a rounded deposit is more than the order costs",
         file=f"{AGENT}/domain/value_objects/deposits.py",
