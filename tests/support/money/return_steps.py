@@ -2,7 +2,6 @@
 
 from collections import Counter
 from dataclasses import replace
-from fractions import Fraction
 
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.domain.entities.order_return import ReturnReason
@@ -129,14 +128,15 @@ class ReturnSteps(RefundSteps):
         moved = worth - (parcel.credit.amount if parcel.credit else 0)
 
         units = Counter({parcel.wanted: parcel.count})
-        terms = old.terms.of_replacement(old.bill)
+        terms = old.terms.of_replacement(old.units, parcel, old.bill.prices)
         bill = terms.bill(units)
         if parcel.wanted == parcel.sku:  # an even swap costs what the units were worth
-            price = worth if terms.includes_tax else worth - tax_of(order)
-            rates = terms.kept_rates | {parcel.sku: 1 - Fraction(price, bill.subtotal)}
-            terms = replace(terms, kept_rates=rates)
+            goods = worth if terms.includes_tax else worth - tax_of(order)
+            price = max(terms.kept.price, -(-goods // parcel.count))
+            kept = replace(terms.kept, price=price, amount=price * parcel.count - goods)
+            terms = replace(terms, prices=terms.prices | {parcel.sku: price}, kept=kept)
             assert not old.is_plain or abs(tax_of(order) - bill.tax) <= 2 or old.is_replacement
-            bill = replace(bill, goods=worth, total=worth, tax=tax_of(order))
+            bill = replace(terms.bill(units), goods=worth, total=worth, tax=tax_of(order))
         new = self.add_sale(order, terms, bill, units)
         new.is_replacement, new.state = True, "confirmed" if bill.total else "paid"
         new.collect_later = old.state == "confirmed" and old.collect_later and bill.total > moved

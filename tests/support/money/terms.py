@@ -1,8 +1,8 @@
 """What a basket costs on the terms of one moment. It imports no product code."""
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass
 from fractions import Fraction
-from math import floor
+from math import floor, inf
 
 PRICES = {"BOLU": 47_500, "LAPIS": 31_333}
 WHOLESALE, WHOLESALE_FROM = {"BOLU": 43_000, "LAPIS": 27_777}, 4
@@ -36,6 +36,26 @@ class Bill:
 
 
 @dataclass(frozen=True)
+class KeptDiscount:
+    """A replacement's discount. It covers the exchanged units, and falls for fewer or cheaper."""
+
+    sku: str
+    count: int
+    price: int
+    amount: int
+    rule: tuple | None
+    """The rate that gave it, and the most for one unit."""
+
+    def covered(self, units):
+        own = min(self.count, units[self.sku])
+        return {sku: min(self.count - own, units[sku]) for sku in PRICES} | {self.sku: own}
+
+    def off(self, units, prices):
+        rate = Fraction(self.amount, self.price * self.count)
+        return {k: rate * min(prices[k], self.price) * n for k, n in self.covered(units).items()}
+
+
+@dataclass(frozen=True)
 class Terms:
     prices: dict
     """The regular or the sale price."""
@@ -46,8 +66,7 @@ class Terms:
     method: str | None = None
     shipping: int = 0
     has_voucher: bool = False
-    kept_rates: dict = field(default_factory=dict)
-    """A replacement's discount by SKU, and under ``None`` that of its original."""
+    kept: KeptDiscount | None = None
 
     def bill(self, units):
         prices = {**self.prices, CUSTOM: CUSTOM_PRICE}
@@ -55,8 +74,8 @@ class Terms:
             prices |= {sku: min(price, prices[sku]) for sku, price in self.wholesale.items()}
         subtotal = sum(prices[sku] * n for sku, n in units.items())
         discount = 0
-        if rates := self.kept_rates:
-            discount = rounded(sum(rates.get(k, rates[None]) * prices[k] * units[k] for k in units))
+        if self.kept:
+            discount = rounded(sum(self.kept.off(units, prices).values()))
         elif self.has_voucher and subtotal >= VOUCHER_FROM:
             discount = percent(VOUCHER_PERCENT, subtotal)
         goods = subtotal - discount
@@ -71,8 +90,16 @@ class Terms:
             deposit = percent(DEPOSIT_PERCENT, total)
         return Bill(prices, subtotal, discount, tax, goods, total, deposit)
 
-    def of_replacement(self, bill):
-        """Keep an order's unit prices, its tax and the share that its discount took off."""
-        rate = self.kept_rates.get(None, Fraction(bill.discount, bill.subtotal))
-        kept = Terms(bill.prices, {}, self.tax, self.includes_tax)
-        return replace(kept, kept_rates={None: rate})
+    def of_replacement(self, units, parcel, prices):
+        """Keep an order's unit prices, its tax and what its discount gives the returned units."""
+        sku, kept = parcel.sku, self.kept
+        rule = (Fraction(VOUCHER_PERCENT, 100), inf) if self.bill(units).discount else None
+        if kept and kept.rule and kept.covered(units)[sku] == units[sku]:
+            rule = kept.rule
+        elif kept:
+            off = kept.off(units, prices)[sku] / units[sku]
+            rule = off / prices[sku], off
+        price = prices[parcel.wanted]
+        amount = rounded(min(price * rule[0], rule[1]) * parcel.count) if rule else 0
+        kept = KeptDiscount(parcel.wanted, parcel.count, price, amount, rule)
+        return Terms(prices, {}, self.tax, self.includes_tax, kept=kept)
