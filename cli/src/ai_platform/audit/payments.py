@@ -94,7 +94,8 @@ RULES = (
         query=f"""
             WITH applied AS (
                 SELECT e.tenant_id, coalesce(e.order_id, p.order_id) AS id, -sum(e.amount) AS kept,
-                       sum(e.amount) FILTER (WHERE refund.id IS NOT NULL) AS refunded
+                       sum(e.amount) FILTER (WHERE refund.id IS NOT NULL) AS refunded,
+                       max(refund.created_at) AS refunded_at
                 FROM ledger_entries e
                 JOIN payments p ON p.tenant_id = e.tenant_id AND p.id = e.payment_id
                 LEFT JOIN ledger_entries refund ON refund.tenant_id = e.tenant_id
@@ -103,7 +104,12 @@ RULES = (
             ), counted AS (
                 SELECT o.tenant_id, o.id, o.status, o.paid, o.total - {WRITTEN_OFF} AS price,
                        coalesce(a.kept, 0) AS kept, coalesce(a.refunded, 0) AS refunded,
-                       {_EXCHANGED} AS exchanged
+                       {_EXCHANGED} AS exchanged,
+                       -- a sent order can be waived after a reversal has left it no money
+                       EXISTS (SELECT FROM jsonb_to_recordset(o.write_offs)
+                                   AS w (kind text, amount bigint, at timestamptz)
+                               WHERE w.kind = 'waived' AND w.amount > 0
+                                 AND w.at > a.refunded_at) AS is_waived_since
                 FROM orders o LEFT JOIN applied a USING (tenant_id, id)
                 WHERE o.tenant_id = ANY(:tenants)
             )
@@ -114,7 +120,7 @@ RULES = (
             WHERE paid <> kept OR kept NOT BETWEEN 0 AND price
                OR CASE WHEN status IN ({sql_list(PAID_STATUSES)})
                        THEN kept + refunded + exchanged < price
-                            OR kept + exchanged = 0 AND price > 0
+                            OR kept + exchanged = 0 AND price > 0 AND NOT is_waived_since
                        WHEN status = 'confirmed' THEN kept = price AND kept > 0
                        ELSE kept > 0 AND status <> 'cancelled' END
             """,  # noqa: S608 - constants
