@@ -269,3 +269,32 @@ async def test_every_return_can_be_ended_in_every_state(boutique, shop, state):
         assert await boutique.stock("L") == (5, 0)
         assert str(found.id) not in await unsolved(shop)
         assert ending == "refund" or await shop.money() == money
+
+
+async def test_an_exchange_has_its_price_again_after_its_refund_is_reversed(boutique, shop):
+    order = await on_credit(boutique, {"M": 1})
+    payment = await transfer(shop, order, order.total.amount)
+    received = await boutique.received(order, boutique.item("M", "L"))
+    await boutique.do("refund", received)
+    [payout] = (await shop.payment(payment)).payouts
+    await service(shop).reverse_refund(
+        shop.tenant_id, payment.id, payout.id, reason="Salah", actor="Dewi"
+    )
+
+    replaced = await boutique.do("replace", received)
+
+    assert replaced.amounts.price == received.amounts.price > 0
+
+
+async def test_the_audit_accepts_a_waiver_of_all_that_a_refund_and_a_reversal_left(boutique, shop):
+    order, manual = await on_credit(boutique, {"M": 1}), service(shop)
+    first = await transfer(shop, order, 5_000, allow_partial=True)
+    second = await transfer(shop, order, order.total.amount - 5_000)
+    await shop.payments.refund(shop.tenant_id, first.id, actor="Dewi")
+    await manual.reverse(
+        shop.tenant_id, order.id, payment_id=second.id, reason="Salah", actor="Dewi"
+    )
+
+    await waive(shop, order)
+
+    assert await standing(shop, order) == ("shipped", 0)  # the fixture runs the audit

@@ -13,7 +13,7 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_unapplied,
 )
 from commerce_agent.application.services.payments.refunds import orders_concerned
-from commerce_agent.application.services.returns.notifications import sync_ticket
+from commerce_agent.application.services.returns.reopening import reopen_return
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, RefundInProgress
@@ -22,7 +22,7 @@ from commerce_agent.domain.entities.payments.payout import (
     Payout,
     RefundNotFound,
 )
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId, ReturnId
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.domain.value_objects.pricing import Refunds, Share
@@ -81,7 +81,8 @@ async def reverse_refund(
                 await book_applied(uow, order, amounts[order.id], at=at, is_carried=True)
                 await end_payment_requests(uow, order, at)
         if asked.return_id is not None:
-            await _reopen_return(uow, asked.return_id, orders, actor, at)
+            found = await uow.returns.get(asked.return_id)
+            await reopen_return(uow, orders[found.order_id], found, actor=actor, at=at)
     except OutOfStock as error:
         text = Detail(
             "Too few units of %(sku)s are in stock to undo this refund.", sku=error.data["sku"]
@@ -155,12 +156,3 @@ def _keep_fee_again(receipt: Payment, order: Order, actor: str, at: datetime) ->
     if 0 < fee < receipt.applied.get(order.id, 0):
         receipt.move_fee(order.id, -fee, order.id, actor=actor)
         order.bear_fee(-fee, at=at)
-
-
-async def _reopen_return(
-    uow: UnitOfWork, return_id: ReturnId, orders: Mapping[OrderId, Order], actor: str, at: datetime
-) -> None:
-    found = await uow.returns.get(return_id)
-    found.reopen(actor=actor, at=at)
-    await uow.stock.reserve_wanted(orders[found.order_id], found)
-    await sync_ticket(uow, found, actor=actor)

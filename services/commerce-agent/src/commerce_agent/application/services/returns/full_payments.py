@@ -6,7 +6,7 @@ A courier remits what it collected at the door, whatever was returned since.
 from collections.abc import Sequence
 from datetime import datetime
 
-from commerce_agent.application.services.returns.notifications import sync_ticket
+from commerce_agent.application.services.returns.reopening import reopen_return
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
@@ -34,9 +34,7 @@ async def undo_paid_credits(
     for order, claim in claims:
         if claim.amount >= full[order] if claim else is_enough:
             for each in (each for each in credits[order] if not each.status.is_open):
-                each.reopen(actor=actor, at=at)
-                await uow.stock.reserve_wanted(order, each)
-                await sync_ticket(uow, each, actor=actor)
+                await reopen_return(uow, order, each, actor=actor, at=at)
             drop_credits(order, credits[order])
 
 

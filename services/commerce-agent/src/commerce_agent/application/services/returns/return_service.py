@@ -315,7 +315,8 @@ class ReturnService:
             if order.status is OrderStatus.REFUNDED:
                 raise BadReturn("The order's money has gone back. End the return with Refund.")
             fee = found.amounts.shipping_fee if found.amounts else 0
-            amounts, draft = await price_lines(uow, order, found.lines, fee, actor, found.amounts)
+            priced = before_credit(order, found)  # a reopened return may still have one
+            amounts, draft = await price_lines(uow, priced, found.lines, fee, actor, found.amounts)
             if draft is None:
                 raise BadReturn("This return asks for no replacement. Refund it.")
             await place_replacement(uow, found, order, draft, actor=actor, at=step.at)
