@@ -29,7 +29,7 @@ class AllSteps(ReturnSteps):
     async def move_on(self, parcel):
         async with self.uow(self.tenant) as uow:
             order, found = await uow.orders.get(parcel.sale.id), await uow.returns.get(parcel.id)
-        action = return_progress(found, order, Rights.STAFF).awaited
+        action = return_progress(found, order, Rights.STAFF, payout=0).awaited
         self.log.append(f"{action} {parcel}")
         do = {
             ReturnAction.RECEIVE: self.receive_a_return,

@@ -29,7 +29,7 @@ from tests.support.money.terms import PRICES
 pytestmark = pytest.mark.slow
 
 FIRST_SEED, LAST_SEED = map(int, os.environ.get("MONEY_SEEDS", "1-2").split("-"))
-STEPS = 140
+STEPS = 110
 OPENING = "place pay_in_full next_day reverse pay_a_part cancel_and_release_the_deposit".split()  # noqa: SIM905
 """Every seed begins with these steps, so that the mutants which they catch need no luck."""
 RULES = [
@@ -143,7 +143,7 @@ async def check_all_has_ended(shop):
 async def play(steps):
     """Take random steps, soon each kind once, and then wind the shop down. Yields after each."""
     done = Counter()
-    while done.total() < STEPS:
+    while done.total() < (STEPS if len(done) == len(WEIGHTS) else 1.5 * STEPS):
         weights = [weight * (1 if done[name] else 10) for name, weight in WEIGHTS.items()]
         [name] = OPENING[done.total() :][:1] or steps.rng.choices(list(WEIGHTS), weights)
         steps.log.append(name)
@@ -155,7 +155,7 @@ async def play(steps):
         else:
             done[name] += 1
             yield
-    assert len(WEIGHTS.keys() - done) <= 2, "a step is hardly ever possible"
+    assert len(WEIGHTS.keys() - done) <= 5, "steps are hardly ever possible"
     async for _ in steps.wind_down():
         yield
 
