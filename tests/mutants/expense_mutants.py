@@ -1,20 +1,11 @@
-"""Faults of expenses: what counts twice, and whose entry it is."""
+"""Faults of expenses: a charge that counts after its booking has ended."""
 
 from tests.mutants.mutant import Mutant
-from tests.mutants.payment_mutants import AGENT, SERVICES
+from tests.mutants.payment_mutants import AGENT
 
 TESTS = "tests/integration/gateway/expenses/test_expenses.py"
 
 EXPENSES = (
-    Mutant(
-        name="withheld-charge-counted-twice",
-        breaks="a courier's charge counts again when it is withheld from the remittance",
-        file=f"{SERVICES}/expenses.py",
-        old="amount=-min(fee, charge.amount),",
-        new="amount=0,",
-        tests=(f"{TESTS}::test_a_fee_on_a_cod_booking_covers_its_charge_first",),
-        says='assert spent == {"shipping": 24_400, "fees": beyond_charge}',
-    ),
     Mutant(
         name="cancelled-booking-costs",
         breaks="a cancelled booking keeps its charge",

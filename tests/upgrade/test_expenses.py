@@ -66,6 +66,6 @@ async def test_earlier_costs_count_once_on_their_days_and_a_unique_name_gets_its
 
     spent = [each for each in sums if each.kind == "expense"]
     by_day = {day: -sum(each.amount for each in spent if each.day.day == day) for day in (1, 5)}
-    assert by_day == {1: 2 * 12_000, 5: 2 * 3_360}
+    assert by_day == {1: 2 * 12_000, 5: 2 * 15_360}
     named = {(each.member, each.member_id) for each in sums if each.member}
     assert named == {("Ani", members["Ani"]), ("Siti", None)}

@@ -156,17 +156,9 @@ SELECT copy_collection_fees(tenant_id, id) FROM orders WHERE write_offs <> '[]';
 
 INSERT INTO expenses (tenant_id, id, source, source_id, position, category, amount, currency,
                       method, account, order_id, created_at)
-SELECT s.tenant_id, gen_random_uuid(), e.source, e.source_id, 0, e.category, e.amount, 'IDR',
-       'courier_balance', initcap(s.provider), s.order_id, e.at
-FROM shipments s JOIN orders o ON o.tenant_id = s.tenant_id AND o.id = s.order_id, LATERAL (
-    SELECT 'courier_charge', s.id, 'shipping', s.price, s.created_at
-    UNION ALL
-    SELECT 'fee_offset', s.order_id, 'fees', -least(sum(w.amount), s.price),
-           greatest(max(w.at), s.created_at)
-    FROM jsonb_to_recordset(o.write_offs) w (kind text, amount int8, at timestamptz)
-    WHERE w.kind = 'collection_fee' AND s.cod_amount > 0 AND s.status <> 'returned'
-    HAVING sum(w.amount) > 0
-) e (source, source_id, category, amount, at)
+SELECT s.tenant_id, gen_random_uuid(), 'courier_charge', s.id, 0, 'shipping', s.price, 'IDR',
+       'courier_balance', initcap(s.provider), s.order_id, s.created_at
+FROM shipments s JOIN orders o ON o.tenant_id = s.tenant_id AND o.id = s.order_id
 WHERE s.status IN ('booked', 'in_transit', 'delivered', 'returned') AND s.price > 0
   AND NOT o.is_test
 """

@@ -56,7 +56,7 @@ async def test_an_expense_leaves_its_account_once_and_is_reversed_once(store):
     await receive(store, await store.placed(), 110_000, "cash")
     once = {"idempotency-key": "kardus"}
     first, again = [(await spend(store, 15_000, headers=once, note="=1+1")).json() for _ in "12"]
-    rent = (await spend(store, 500_000, "rent", method="bank_transfer")).json()
+    rent = (await spend(store, 500_000, "rent", paid_from="BCA")).json()
 
     assert first == again
     assert await totals(store) == (110_000, 515_000, -405_000)
@@ -85,7 +85,7 @@ async def test_a_bad_expense_or_another_shops_is_refused(store, http):
     for wrong in (
         {"amount": idr(0)},
         {"amount": {"amount": 5, "currency": "USD"}},
-        {"paid_from": "BCA"},
+        {"method": "cash", "paid_from": "BCA"},
         {"method": "bank_transfer", "paid_from": "Bank Lain"},
     ):
         body = {"amount": idr(1), "category": "other"} | wrong
@@ -98,7 +98,7 @@ async def test_a_bad_expense_or_another_shops_is_refused(store, http):
     assert await totals(store) == (0, 7, -7)
 
 
-async def test_a_bookings_charge_follows_its_price_and_ends_with_it(store):
+async def test_a_bookings_charge_follows_its_price_and_ends_with_it(store, owner):
     shipment = await store.book(await store.paid())
     await store.poll(shipment)
     assert await totals(store) == (110_000, 20_000, 90_000)
@@ -111,6 +111,7 @@ async def test_a_bookings_charge_follows_its_price_and_ends_with_it(store):
     await store.move(shipment, "cancelled")
     entries = (await book(store, "?kind=expense"))["data"]
     assert [each["amount"]["amount"] for each in entries] == [26_000, -6_000, -20_000]
+    assert (await text_of(store.api.http, PAGE, owner)).count("charge taken back") == 1
     refused = await store.api.ask("POST", f"/expenses/{entries[-1]['id']}/reverse")
     is_problem(refused, 409, "expense_not_reversible")
 
@@ -128,15 +129,14 @@ async def test_a_withheld_fee_counts_once_and_leaves_no_account(store):
     assert await totals(store) == (0, 0, 0)
 
 
-@pytest.mark.parametrize(("fee", "beyond_charge"), [(4_400, 0), (30_000, 5_600)])
-async def test_a_fee_on_a_cod_booking_covers_its_charge_first(store, owner, fee, beyond_charge):
+async def test_a_bookings_charge_and_a_withheld_fee_both_count(store, owner):
     order = await store.placed(method="cod")
     await store.move(await store.book(order), "delivered")
 
-    await receive(store, order, 110_000 - fee, fee=idr(fee))
+    await receive(store, order, 107_500, fee=idr(2_500))
 
     spent = await grouped(store, "category", "expenses")
-    assert spent == {"shipping": 24_400, "fees": beyond_charge}
+    assert spent == {"shipping": 24_400, "fees": 2_500}
     assert "Potongan" in await text_of(store.api.http, PAGE, owner | INDONESIAN)
     await store.must("POST", f"/orders/{order['id']}/reverse-payment", {"reason": "salah"})
     assert await totals(store) == (0, 24_400, -24_400)
@@ -162,6 +162,7 @@ async def test_cashiers_of_one_name_keep_their_own_entries(store):
     path = f"/expenses/{expense['id']}/reverse"
     is_problem(await store.api.ask("POST", path, headers=theirs), 403, "scope_missing")
     is_problem(await spend(store, 1, "owner_drawing", hers), 403, "scope_missing")
+    is_problem(await spend(store, 1, headers=hers, paid_from="BCA"), 403, "scope_missing")
     is_problem(await spend(store, 1, headers=hers, method="bank_transfer"), 403, "scope_missing")
     assert (await store.api.ask("POST", path, headers=hers)).json()["member_id"] == str(first)
 

@@ -36,7 +36,6 @@ from commerce_agent.domain.events.order_events import (
     OrderReversed,
     OrderShipped,
     OrderTrackingSet,
-    OrderWrittenOff,
 )
 from commerce_agent.domain.events.payment_events import (
     PaymentReceived,
@@ -104,7 +103,6 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     }),
     "expenses": ForEach({
         ShipmentChanged: expenses.book_courier_charge,
-        OrderWrittenOff | OrderReopened | PaymentReversed: expenses.offset_collection_fee,
         PaymentReceived | PaymentReversed: expenses.book_provider_fee,
     }),
     "notifications": Enqueue({

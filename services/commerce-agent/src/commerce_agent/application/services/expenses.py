@@ -1,7 +1,6 @@
 """Expenses: those that staff enter, and the handlers that book charges and fees."""
 
 from dataclasses import dataclass, replace
-from datetime import datetime
 from typing import Final
 from uuid import UUID
 
@@ -14,9 +13,6 @@ from commerce_agent.domain.entities.expense import (
     ExpenseNotReversible,
     ExpenseSource,
 )
-from commerce_agent.domain.entities.orders.write_off import WriteOffKind
-from commerce_agent.domain.entities.shipment import Shipment
-from commerce_agent.domain.events.order_events import OrderEvent
 from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentReversed
 from commerce_agent.domain.events.shipment_events import ShipmentChanged
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -115,32 +111,18 @@ async def book_courier_charge(uow: UnitOfWork, event: ShipmentChanged) -> None:
     """Bring a booking's entries to what it costs now."""
     if not (await uow.orders.get(event.order_id)).is_test:
         shipment = await uow.shipments.get(event.shipment_id)
-        await _book_difference(uow, _charge_of(shipment, event.occurred_at))
-        await offset_collection_fee(uow, event)
-
-
-async def offset_collection_fee(
-    uow: UnitOfWork, event: OrderEvent | ShipmentChanged | PaymentReversed
-) -> None:
-    """Count once what a COD booking's charge and the fee withheld on its order have in common.
-
-    The trigger ``record_collection_fees`` books the fee itself.
-    """
-    order = await uow.orders.get(event.order_id)
-    if not order.write_offs or order.is_test:
-        return
-    shipment = (await uow.shipments.latest_of([order.id])).get(order.id)
-    if shipment is not None:
-        charge = _charge_of(shipment, event.occurred_at)
-        fee = order.written_off_as(WriteOffKind.COLLECTION_FEE) if shipment.cod_amount else 0
-        offset = replace(
-            charge,
-            source=ExpenseSource.FEE_OFFSET,
-            source_id=order.id,
-            category=ExpenseCategory.FEES,
-            amount=-min(fee, charge.amount),
+        charge = Expense(
+            source=ExpenseSource.COURIER_CHARGE,
+            source_id=shipment.id,
+            category=ExpenseCategory.SHIPPING,
+            amount=shipment.charge,
+            currency="IDR",
+            method=COURIER_BALANCE,
+            account=shipment.provider.value.title(),
+            order_id=shipment.order_id,
+            created_at=event.occurred_at,
         )
-        await _book_difference(uow, offset)
+        await _book_difference(uow, charge)
 
 
 async def book_provider_fee(uow: UnitOfWork, event: PaymentReceived | PaymentReversed) -> None:
@@ -166,20 +148,6 @@ async def book_provider_fee(uow: UnitOfWork, event: PaymentReceived | PaymentRev
         created_at=event.occurred_at,
     )
     await _book_difference(uow, fees)
-
-
-def _charge_of(shipment: Shipment, at: datetime) -> Expense:
-    return Expense(
-        source=ExpenseSource.COURIER_CHARGE,
-        source_id=shipment.id,
-        category=ExpenseCategory.SHIPPING,
-        amount=shipment.charge,
-        currency="IDR",
-        method=COURIER_BALANCE,
-        account=shipment.provider.value.title(),
-        order_id=shipment.order_id,
-        created_at=at,
-    )
 
 
 async def _book_difference(uow: UnitOfWork, total: Expense) -> None:

@@ -50,9 +50,8 @@ class ExpenseSource(StrEnum):
     COURIER_CHARGE = "courier_charge"
     PROVIDER_FEE = "provider_fee"
     COLLECTION_FEE = "collection_fee"
-    """Withheld from a receipt, so it left none of the shop's accounts."""
-    FEE_OFFSET = "fee_offset"
-    """Takes back the part of a collection fee that a courier's charge has counted."""
+    """Withheld from a receipt, so it left none of the shop's accounts. The trigger
+    ``record_collection_fees`` books it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

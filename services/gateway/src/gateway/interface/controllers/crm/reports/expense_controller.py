@@ -30,7 +30,9 @@ Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]
 class ExpenseCreate(RequestBody):
     amount: MoneyAmount
     category: ExpenseCategory
-    method: ManualMethod = ManualMethod.CASH
+    method: ManualMethod | None = Field(
+        default=None, description="By default `cash`, or with `paid_from` a transfer."
+    )
     paid_from: str | None = Field(
         default=None,
         max_length=limits.PAID_INTO,
@@ -97,8 +99,9 @@ async def record_expense(
 
     Returns 422 `bad_expense` for a wrong amount, currency or account, and for a test order.
     """
-    require_may_spend(caller, body.category, body.method)
-    details = body.model_dump(exclude={"amount"})
+    method = body.method or (ManualMethod.BANK_TRANSFER if body.paid_from else ManualMethod.CASH)
+    require_may_spend(caller, body.category, method)
+    details = body.model_dump(exclude={"amount"}) | {"method": method}
     expense = await expenses.record(tenant, body.amount.money(), actor=caller.name, **details)
     return ExpenseResponse.of(expense)
 
