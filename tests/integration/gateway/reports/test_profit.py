@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 import pytest_asyncio
 
 from ai_platform.audit import books
@@ -57,9 +58,24 @@ class Shop(ReturnsApi):
         item = {"sku": "M", "quantity": quantity, "cost": cost and idr(cost)}
         await self.must("POST", "/stock/receipts", {"id": str(new_id()), "items": [item]})
 
-    async def cost(self):
+    async def level(self):
         levels = (await self.must("GET", "/stock"))["data"]
-        return next(each["cost"]["amount"] for each in levels if each["sku"] == "M")
+        return next(each for each in levels if each["sku"] == "M")
+
+    async def cost(self):
+        return (await self.level())["cost"]["amount"]
+
+    async def sold_and_in_stock(self):
+        """Return the cost of all that was sold, plus the value of the available units of M."""
+        [sold], level = await self.total("gross-profit", "cost"), await self.level()
+        return sold + level["available"] * level["cost"]["amount"]
+
+    async def reverse_refund(self, order):
+        [payment] = (
+            await self.http.get(f"/v1/crm/orders/{order['id']}/payments", headers=self.key)
+        ).json()["data"]
+        path = f"/v1/crm/payments/{payment['id']}/refunds/{payment['recorded_refunds'][0]['id']}"
+        return await self.http.post(f"{path}/reverse", json={"reason": "Salah"}, headers=self.key)
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -255,6 +271,67 @@ async def test_goods_count_at_their_moving_average_cost(shirts):
 
     await shirts.received(order, "M", quantity=10)
     assert await shirts.cost() == 51_106  # 110 at Rp50.297 and 10 at Rp60.000
+
+
+async def test_a_cancelled_order_gives_its_units_back_at_their_own_cost(shirts):
+    order = await shirts.placed(M=20)
+    await shirts.receive_goods(5, 80_000)
+
+    await shirts.do(order, "cancel")
+
+    assert await shirts.cost() == 64_000
+
+
+async def test_a_refund_and_its_reversal_move_units_at_their_own_cost(shirts):
+    order = await shirts.paid(M=20)
+    await shirts.receive_goods(5, 80_000)
+
+    await shirts.refund(order)
+    assert await shirts.sold_and_in_stock() == 1_600_000
+
+    assert (await shirts.reverse_refund(order)).is_success
+    assert (await shirts.cost(), await shirts.sold_and_in_stock()) == (80_000, 1_600_000)
+
+
+@pytest.mark.parametrize("quantity", [1, 25])
+async def test_a_correction_keeps_the_value_of_the_goods_and_earlier_days(
+    shirts, gateway_db, quantity
+):
+    today = utc_now()
+    await gateway_db.freeze(today - timedelta(days=2))
+    order = await shirts.paid(M=20)
+    await gateway_db.freeze(today)
+    await shirts.receive_goods(5, 80_000)
+
+    items = [{"line_id": shirts.variant("M"), "quantity": quantity}]
+    await shirts.do(order, "corrections", items=items)
+    if quantity > 20:
+        await shirts.pay(order, 500_000)
+
+    assert await shirts.sold_and_in_stock() == 1_600_000
+    days = [each["amount"] for (each,) in await shirts.ranking("gross-profit", "cost")]
+    assert next(filter(None, days)) == 1_200_000
+
+
+async def test_an_order_that_takes_its_units_again_gets_their_present_cost(shirts):
+    order = await shirts.placed(M=20)
+    await shirts.pay(order, 2_000_000)
+    await shirts.receive_goods(5, 80_000)
+    await shirts.do(order, "reverse-payment", reason="Salah")
+
+    await shirts.pay(order, 2_000_000)
+
+    assert (await shirts.cost(), await shirts.sold_and_in_stock()) == (64_000, 1_600_000)
+
+
+async def test_a_cancelled_exchange_releases_its_units_at_their_own_cost(shirts):
+    swap = await shirts.request(await shirts.shipped(L=20), "L", "M", quantity=20)
+    await shirts.step(swap, "approve")
+    await shirts.receive_goods(5, 80_000)
+
+    await shirts.step(swap, "cancel")
+
+    assert await shirts.cost() == 64_000
 
 
 async def test_an_upgrade_keeps_earlier_days_and_nets_what_comes_back_later(

@@ -91,8 +91,8 @@ class Stock(Protocol):
     then, it never does. Switching ``track_stock`` later changes nothing for that order.
     """
 
-    async def reserve(self, order: Order) -> None:
-        """Reserve the order's units.
+    async def reserve(self, order: Order, *, at_own_cost: bool = False) -> None:
+        """Reserve the order's units. They get the stock's present cost, unless ``at_own_cost``.
 
         Raises:
             OutOfStock: a line has insufficient stock; the caller must not commit.

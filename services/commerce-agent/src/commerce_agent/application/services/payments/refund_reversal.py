@@ -144,9 +144,9 @@ async def _take_units(uow: UnitOfWork, order: Order, shares: Sequence[Share]) ->
         restocked[each.item] += each.restocked
     if order.holds_stock:  # it waits for payment again, so its units are only reserved
         await uow.stock.put_back(part(refunded - restocked))
-        await uow.stock.reserve(part(refunded))
+        await uow.stock.reserve(part(refunded), at_own_cost=True)
     else:
-        await uow.stock.reserve(part(restocked))
+        await uow.stock.reserve(part(restocked), at_own_cost=True)
         await uow.stock.consume(part(restocked))
 
 

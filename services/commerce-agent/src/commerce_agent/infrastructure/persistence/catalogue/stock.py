@@ -1,11 +1,15 @@
-"""Stock in SQL: one conditional UPDATE per SKU, and a movement row for each change."""
+"""Stock in SQL: one conditional UPDATE per SKU, and a movement row for each change.
+
+The available units have the variant's cost, and those that an order or a return holds have their
+own. Units that change sides take their value with them.
+"""
 
 from collections import Counter
 from collections.abc import Mapping
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Integer, bindparam, case, exists, func, insert, select, update
+from sqlalchemy import Integer, Row, bindparam, case, exists, func, insert, select, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.catalogue import OutOfStock
@@ -17,6 +21,7 @@ from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, St
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.orders.costs import replace_cost
 from commerce_agent.infrastructure.persistence.orders.tables import order_lines, stock_movements
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.audit_actor import current_actor
@@ -45,7 +50,18 @@ _WAS_MADE_TO_ORDER = exists().where(
     stock_movements.c.variant_id == bindparam("variant"),
     stock_movements.c.kind == MovementKind.MADE_TO_ORDER,
 )
-_MOVE = update(variants).where(*_BY_ID, ~_WAS_MADE_TO_ORDER)
+_ORDERS_COST = select(func.max(order_lines.c.cost)).filter_by(
+    tenant_id=bindparam("tenant"), order_id=bindparam("order"), variant_id=bindparam("variant")
+)
+"""Null for an order that is being placed: `record_costs` then copies the variant's."""
+_CHANGE = (
+    update(variants)
+    .where(*_BY_ID)
+    .returning(
+        variants.c.id, AVAILABLE.label("available"), variants.c.cost, _ORDERS_COST.label("own_cost")
+    )
+)
+_MOVE = _CHANGE.where(~_WAS_MADE_TO_ORDER)
 _RESERVE = _MOVE.where(variants.c.track_stock, AVAILABLE >= _QUANTITY).values(
     reserved=variants.c.reserved + _QUANTITY
 )
@@ -56,20 +72,15 @@ _LOCK = select(variants.c.id).where(*_BY_ID).with_for_update(key_share=True)
 _MOVEMENT = insert(stock_movements)
 _AVAILABLE = select(case((variants.c.track_stock & ~_WAS_MADE_TO_ORDER, AVAILABLE))).where(*_BY_ID)
 """Null if the order needs no stock of the variant."""
-_HELD_BY_RETURN = select(func.sum(stock_movements.c.reserved)).filter_by(
+_HELD_BY_RETURN = select(
+    func.sum(stock_movements.c.reserved),
+    func.sum(stock_movements.c.reserved * stock_movements.c.cost),
+).filter_by(
     tenant_id=bindparam("tenant"),
     order_id=bindparam("order"),
     variant_id=bindparam("variant"),
     return_id=bindparam("return"),
 )
-_COSTS = select(AVAILABLE, variants.c.cost, order_lines.c.cost).where(
-    *_BY_ID,
-    order_lines.c.tenant_id == variants.c.tenant_id,
-    order_lines.c.variant_id == variants.c.id,
-    order_lines.c.order_id == bindparam("order"),
-    order_lines.c.cost != variants.c.cost,
-)
-"""No row if the variant's cost and the order's are equal, or one is unknown."""
 _LOW = (
     select(variants.c.id, variants.c.product_id, AVAILABLE, LOW_STOCK_LIMIT, NOW)
     .join_from(variants, products)
@@ -89,12 +100,16 @@ class SqlStock(TenantStore):
         # Netted, so that a changed order, which releases and reserves again, crosses no limit.
         self._added: Counter[VariantId] = Counter()
 
-    async def reserve(self, order: Order) -> None:
+    async def reserve(self, order: Order, *, at_own_cost: bool = False) -> None:
         if order.is_test:
             await self._require_available(order)
         for (sku, variant_id), wanted in _to_move(order):
-            if await self._update(_RESERVE, order, variant_id, wanted):
+            if moved := await self._update(_RESERVE, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted)
+                if at_own_cost:
+                    await self._average_in(moved, -wanted, moved.own_cost)
+                elif _differ(moved.cost, moved.own_cost):
+                    await replace_cost(self._connection, order, variant_id, moved.cost)
             elif (left := await self._available(order, variant_id)) is None:
                 await self._record(order, variant_id, MovementKind.MADE_TO_ORDER)
             else:
@@ -117,8 +132,9 @@ class SqlStock(TenantStore):
 
     async def release(self, order: Order) -> None:
         for (_, variant_id), wanted in _to_move(order):
-            if await self._update(_RELEASE, order, variant_id, wanted):
+            if moved := await self._update(_RELEASE, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RELEASED, reserved=-wanted)
+                await self._average_in(moved, wanted, moved.own_cost)
 
     async def consume(self, order: Order) -> None:
         for (_, variant_id), wanted in _to_move(order):
@@ -129,10 +145,9 @@ class SqlStock(TenantStore):
 
     async def put_back(self, order: Order) -> None:
         for (_, variant_id), wanted in _to_move(order):
-            if await self._update(_PUT_BACK, order, variant_id, wanted):
+            if moved := await self._update(_PUT_BACK, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RETURNED, on_hand=wanted)
-                if order.fulfilment_status.is_dispatched:
-                    await self._average_in(order, variant_id, wanted)
+                await self._average_in(moved, wanted, moved.own_cost)
 
     async def reserve_wanted(self, order: Order, order_return: Return) -> None:
         for (sku, variant_id), wanted in _wanted(order_return):
@@ -145,8 +160,10 @@ class SqlStock(TenantStore):
     async def release_wanted(self, order: Order, order_return: Return) -> None:
         for (_, variant_id), _ in _wanted(order_return):
             values = self._key(order, variant_id) | {"return": order_return.id}
-            if held := await self._connection.scalar(_HELD_BY_RETURN, values):
-                await self._shift(order, order_return, variant_id, MovementKind.RELEASED, 0, -held)
+            held, value = (await self._connection.execute(_HELD_BY_RETURN, values)).one()
+            if held:
+                kind, cost = MovementKind.RELEASED, None if value is None else int(value) // held
+                await self._shift(order, order_return, variant_id, kind, 0, -held, cost)
 
     async def restock(self, order: Order, order_return: Return) -> None:
         for line in sorted(order_return.lines, key=lambda each: order.line(each.line_id).sku):
@@ -158,7 +175,6 @@ class SqlStock(TenantStore):
             ):
                 kind = MovementKind.RETURNED
                 await self._shift(order, order_return, line.variant_id, kind, line.restocked, 0)
-                await self._average_in(order, line.variant_id, line.restocked)
 
     async def received(self, receipt_id: UUID) -> dict[VariantId, int]:
         query = select(stock_movements.c.variant_id, stock_movements.c.on_hand).filter_by(
@@ -178,15 +194,12 @@ class SqlStock(TenantStore):
         row = (await self._connection.execute(query, values)).first()
         return row[0] if row else 0
 
-    async def _average_in(self, order: Order, variant_id: VariantId, units: int) -> None:
-        """Value units that are back in stock at what the profit report gets back for them."""
-        key = self._key(order, variant_id)
-        if not order.is_test and (row := (await self._connection.execute(_COSTS, key)).first()):
-            available, cost, sold_at = row
-            average = average_cost(available - units, cost, added=units, added_cost=sold_at)
-            await self._connection.execute(
-                update(variants).where(*_BY_ID).values(cost=average), key
-            )
+    async def _average_in(self, moved: Row[Any], units: int, cost: int | None) -> None:
+        """Bring a variant's cost up to date with units of this cost that came or left."""
+        if cost is not None and _differ(moved.cost, cost):
+            cost = average_cost(moved.available - units, moved.cost, added=units, added_cost=cost)
+            key = {"tenant": self._tenant_id, "variant": moved.id}
+            await self._connection.execute(update(variants).where(*_BY_ID).values(cost=cost), key)
 
     async def _shift(
         self,
@@ -196,20 +209,21 @@ class SqlStock(TenantStore):
         kind: MovementKind,
         on_hand: int,
         reserved: int,
+        cost: int | None = None,
     ) -> None:
-        """Change a variant's counts for a return."""
+        """Change a variant's counts for a return. A reservation's movement keeps its cost."""
         if order.is_test:
             return
-        change = update(variants).filter_by(tenant_id=self._tenant_id, id=variant_id)
-        await self._connection.execute(
-            change.values(
-                on_hand=variants.c.on_hand + on_hand, reserved=variants.c.reserved + reserved
-            )
+        change = _CHANGE.values(
+            on_hand=variants.c.on_hand + on_hand, reserved=variants.c.reserved + reserved
         )
+        moved = (await self._connection.execute(change, self._key(order, variant_id))).one()
+        cost = moved.cost if reserved > 0 else cost
+        await self._average_in(moved, on_hand - reserved, moved.own_cost if on_hand else cost)
         self._added[variant_id] += on_hand - reserved
         row = _movement(self._tenant_id, variant_id, kind, on_hand, reserved)
         await self._connection.execute(
-            _MOVEMENT, row | {"order_id": order.id, "return_id": cause.id}
+            _MOVEMENT, row | {"order_id": order.id, "return_id": cause.id, "cost": cost}
         )
 
     async def _require_available(self, order: Order) -> None:
@@ -224,9 +238,9 @@ class SqlStock(TenantStore):
 
     async def _update(
         self, statement: Any, order: Order, variant_id: VariantId, wanted: int
-    ) -> bool:
+    ) -> Row[Any] | None:
         values = self._key(order, variant_id) | {"wanted": wanted}
-        return bool((await self._connection.execute(statement, values)).rowcount)
+        return (await self._connection.execute(statement, values)).first()
 
     async def _record(
         self,
@@ -243,6 +257,10 @@ class SqlStock(TenantStore):
 
     def _key(self, order: Order, variant_id: VariantId) -> dict[str, Any]:
         return {"tenant": self._tenant_id, "order": order.id, "variant": variant_id}
+
+
+def _differ(cost: int | None, other: int | None) -> bool:
+    return None not in (cost, other) and cost != other
 
 
 def _to_move(order: Order) -> list[tuple[tuple[str, VariantId], int]]:

@@ -3,11 +3,12 @@
 from collections.abc import Mapping
 from uuid import UUID
 
-from sqlalchemy import text
+from sqlalchemy import text, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.refund_shares import paid_shares
+from commerce_agent.infrastructure.persistence.orders.tables import order_lines
 
 _RECORD = text(
     """
@@ -55,6 +56,15 @@ async def record_costs(
     costs = [(known or {}).get(each.variant_id) for each in order.lines]
     values = {"tenant": order.tenant_id, "order": order.id, "nets": nets, "costs": costs}
     await connection.execute(_RECORD, values)
+
+
+async def replace_cost(
+    connection: AsyncConnection, order: Order, variant_id: UUID, cost: int
+) -> None:
+    """Give an order's units of a variant another cost. An earlier sale keeps the old one."""
+    await close_bill(connection, order, stays_sold=False)
+    lines = update(order_lines).filter_by(tenant_id=order.tenant_id, order_id=order.id)
+    await connection.execute(lines.filter_by(variant_id=variant_id).values(cost=cost))
 
 
 async def close_bill(
