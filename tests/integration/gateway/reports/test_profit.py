@@ -124,6 +124,17 @@ async def test_a_waiver_lowers_only_the_net_profit_and_a_refund_undoes_both(shir
     assert await shirts.ranking("top-products", "units") == []
 
 
+async def test_a_return_on_a_fully_waived_order_takes_back_its_sales(shirts):
+    order = await shirts.placed(M=2)
+    await shirts.do(order, "collect-later")
+    await shirts.do(order, "ship")
+    await shirts.do(order, "waive", reason="Hadiah")
+
+    await shirts.step(await shirts.received(order, "M"), "refund")
+
+    assert await shirts.profits() == (40_000, -60_000)
+
+
 async def test_shipping_that_is_still_to_be_paid_back_is_not_earned(shirts):
     await shirts.ships_for(12_000)
     await shirts.refund(await shirts.paid(M=1), units=1)

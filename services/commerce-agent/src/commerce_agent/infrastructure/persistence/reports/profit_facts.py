@@ -10,8 +10,10 @@ from commerce_agent.infrastructure.persistence.reports.return_facts import (
 )
 
 _NET_LINES: Final = f"""
-    SELECT (position + 1)::text AS item, quantity, cost,
-           CASE WHEN cost IS NULL THEN 'uncosted' ELSE 'sales' END AS key,
+    SELECT (position + 1)::text AS item, variant_id, quantity, cost,
+           sum(quantity) OVER (PARTITION BY variant_id) AS variant_units,
+           CASE WHEN variant_id IS NULL THEN 'custom' WHEN cost IS NULL THEN 'uncosted'
+                ELSE 'sales' END AS key,
            coalesce(net, round(items.amount * quantity * unit_price
                                / greatest(o.subtotal, 1))::int8) AS net
     FROM ({LINES}) lines, (
@@ -55,8 +57,17 @@ SALES_BACK: Final = f"""
                  WHEN kind = 'refund' AND o.waived > 0 AND quantity <> 0 AND at >= o.books_since
                  THEN l.net::numeric * quantity / l.quantity
                  ELSE net END) OVER (ORDER BY at)) AS net
-        FROM ({TAKEN}) t
-        WHERE item = l.item OR (kind = 'rest' AND (at >= o.books_since OR {_HAS_NO_SHARES}))
+        FROM (
+            SELECT at, kind, quantity, net FROM ({TAKEN}) t
+            WHERE item = l.item OR (kind = 'rest' AND (at >= o.books_since OR {_HAS_NO_SHARES}))
+            UNION ALL
+            -- an order whose whole debt was waived has nothing to refund, so a return has no entry
+            SELECT at, 'return', 0, l.net::numeric * quantity / l.variant_units FROM ({ARRIVED}) a
+            WHERE o.waived > 0 AND variant_id = l.variant_id AND wanted IS NULL
+              AND at > greatest(o.paid_at, o.books_since)
+              AND at <= coalesce(o.reversed_at, 'infinity') AND o.total - o.waived <= (
+                  SELECT coalesce(sum(net + service + tax), 0) FROM ({SHARES}) shares
+                  WHERE kind = 'credit')) steps
     ) b
     UNION ALL
     SELECT b.at, '', 'profit', 'refunds', b.amount FROM (

@@ -46,7 +46,7 @@ ARRIVED: Final = """
     SELECT r.received_at AS at, l.* FROM (
         SELECT received_at, lines FROM returns
         WHERE tenant_id = :tenant AND order_id = o.id AND received_at IS NOT NULL OFFSET 0
-    ) r, jsonb_to_recordset(r.lines) l (variant_id uuid, quantity int, restocked int)
+    ) r, jsonb_to_recordset(r.lines) l (variant_id uuid, quantity int, restocked int, wanted jsonb)
 """
 """The units that arrived in returns of ``o``."""
 
