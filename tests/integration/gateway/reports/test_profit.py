@@ -108,6 +108,10 @@ async def test_a_cod_sale_earns_its_shipping_less_the_couriers_fee(shirts, owner
     for label, amount in (("Money received", "96.640"), ("Net profit", "36.640")):
         assert f"<span>{label}</span><strong>Rp{amount}</strong>" in page
     assert "Paid orders: 1, on average Rp112.000" in page
+    home = await text_of(shirts.http, "/console/home", owner)
+    assert "<span>Money received</span><strong>Rp96.640</strong>" in home
+    page = await text_of(shirts.http, f"/console/orders/{order['id']}", owner)
+    assert "<dt>Paid by the customer</dt><dd>Rp112.000</dd>" in page
 
 
 async def test_a_waiver_lowers_only_the_net_profit_and_a_refund_undoes_both(shirts):

@@ -170,6 +170,6 @@ async def test_home_lists_what_waits_and_hides_figures_from_agents(http, books, 
 
     for page in (for_owner, for_agent):
         assert re.findall(r'id="task-(\w+)"', page) == ["ai", "inbox", "print", "orders"]
-    for owners_only in ("Revenue", 'href="/console/setup"'):
+    for owners_only in ("Money received", 'href="/console/setup"'):
         assert owners_only in for_owner
         assert owners_only not in for_agent
