@@ -17,6 +17,15 @@ PROFIT = (
         says='assert await shirts.total("charges", "net_tax") == (11_000,)',
     ),
     Mutant(
+        name="released-units-take-the-new-cost",
+        breaks="units that an order gives back lose their own cost",
+        file=f"{AGENT}/infrastructure/persistence/catalogue/stock.py",
+        old="if cost is not None and _differ(moved.cost, cost):",
+        new="if cost is not None and cost == moved.cost:",
+        tests=(f"{TESTS}::test_a_cancelled_order_gives_its_units_back_at_their_own_cost",),
+        says="assert await shirts.cost() == 64_000",
+    ),
+    Mutant(
         name="return-counted-twice",
         breaks="a return and its refund both leave the best sellers",
         file=f"{FACTS}/return_facts.py",

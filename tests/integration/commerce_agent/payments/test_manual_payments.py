@@ -82,6 +82,20 @@ async def test_an_expired_order_is_paid_only_while_its_stock_lasts(payment_env):
     assert await payment_env.money() == {"captured": TOTAL, "allocated": -TOTAL}
 
 
+async def test_an_expired_order_that_is_paid_gets_the_present_cost(payment_env):
+    db = payment_env.db
+    await db.execute("UPDATE variants SET cost = 5000")
+    order = await payment_env.confirmed()
+    await payment_env.later(hours=2)
+    await payment_env.work()
+    await db.execute("UPDATE variants SET cost = 8000")
+
+    await record(payment_env, order)
+
+    assert await db.fetchval("SELECT cost FROM order_lines") == 8_000
+    assert await db.fetchval("SELECT max(cost) FROM variants") == 8_000
+
+
 async def test_reconciliation_skips_a_recorded_payment(payment_env):
     await record(payment_env, await payment_env.confirmed())
     day = await payment_env.db.fetchval(

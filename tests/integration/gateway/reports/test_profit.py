@@ -9,7 +9,7 @@ from ai_platform.audit import books
 from ai_platform.audit.audit import audit_database
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
-from tests.support.gateway.app import a_customer, a_key
+from tests.support.gateway.app import a_customer, a_key, is_problem
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.console import text_of
 from tests.support.gateway.orders import SELLING
@@ -71,9 +71,7 @@ class Shop(ReturnsApi):
         return sold + level["available"] * level["cost"]["amount"]
 
     async def reverse_refund(self, order):
-        [payment] = (
-            await self.http.get(f"/v1/crm/orders/{order['id']}/payments", headers=self.key)
-        ).json()["data"]
+        [payment] = (await self.must("GET", f"/payments?order_id={order['id']}"))["data"]
         path = f"/v1/crm/payments/{payment['id']}/refunds/{payment['recorded_refunds'][0]['id']}"
         return await self.http.post(f"{path}/reverse", json={"reason": "Salah"}, headers=self.key)
 
@@ -306,6 +304,17 @@ async def test_a_refund_and_its_reversal_move_units_at_their_own_cost(shirts):
 
     assert (await shirts.reverse_refund(order)).is_success
     assert (await shirts.cost(), await shirts.sold_and_in_stock()) == (80_000, 1_600_000)
+
+
+async def test_the_refund_of_an_erased_customer_stands(shirts):
+    order = await shirts.paid(M=1)
+    await shirts.refund(order)
+    assert (await shirts.ask("DELETE", f"/customers/{shirts.customer}")).status_code == 204
+
+    refused = await shirts.reverse_refund(order)
+
+    is_problem(refused, 409, "cannot_reverse_refund")
+    assert "erased" in refused.text
 
 
 @pytest.mark.parametrize("quantity", [1, 25])

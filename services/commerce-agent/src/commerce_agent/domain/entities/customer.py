@@ -93,6 +93,11 @@ class Customer(Aggregate):
     marketing_withdrawn_at: datetime | None = None
     """When the customer last refused marketing. Consent from before that time does not count."""
 
+    @property
+    def is_erased(self) -> bool:
+        """True if nothing is left that identifies the person."""
+        return not (self.name or self.phone or self.addresses or self.address or self.note)
+
     @classmethod
     def create(
         cls,

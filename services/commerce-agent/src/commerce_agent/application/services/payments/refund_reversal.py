@@ -59,6 +59,9 @@ async def reverse_refund(
     if asked.is_with_provider:
         raise CannotReverseRefund("A provider paid a part of this refund, so it stands.")
     keys = [each.order_id for each in asked.parts] or [payment.order_id]
+    for key in keys:
+        if (await uow.customers.get((await uow.orders.get(key)).customer_id)).is_erased:
+            raise CannotReverseRefund("This refund's customer has been erased, so it stands.")
     receipts = {each for key in keys for each in await uow.payments.receipts_of(key)}
     if any(each.refund_due for each in receipts):
         raise RefundInProgress
