@@ -133,7 +133,8 @@ MONEY = (
         old="            if moved := await self._update(_RESERVE, order, variant_id, wanted):\n",
         new="            left = await self._available(order, variant_id) or 0\n"
         "            held = _RELEASE.values(reserved=variants.c.on_hand - left + _QUANTITY)\n"
-        "            moved = left >= wanted and await self._update(held, order, variant_id, wanted)\n"
+        "            moved = left >= wanted and await self._update(\n"
+        "                held, order, variant_id, wanted)\n"
         "            if moved:\n",
         tests=(f"{SELLING}::test_blocked_reservation_sees_the_stock_left_by_the_first",),
         says=DID_NOT_RAISE,

@@ -142,7 +142,7 @@ async def test_it_is_refunded_returned_and_erased_and_is_in_no_ranking(http, clo
     for report, count in (("top-products", 1), ("return-reasons", 1), ("returned-variants", 0)):
         assert len((await clothes.must("GET", f"/reports/{report}"))["data"]) == count
     profit = (await clothes.must("GET", "/reports/gross-profit"))["total"]
-    assert profit["sales_without_cost"] == rupiah(0)
+    assert profit["sales_without_cost"] == rupiah(100_000)  # only the catalogue's item
     url = f"/console/orders/{order['id']}"
     for page in (url, f"{url}/receipt", f"{url}/packing-slip", f"/console/returns/{back['id']}"):
         assert "Bordir nama Siti" in (await http.get(page, headers=owner)).text, page

@@ -71,7 +71,8 @@ class Shop(ReturnsApi):
         return sold + level["available"] * level["cost"]["amount"]
 
     async def reverse_refund(self, order):
-        [payment] = (await self.must("GET", f"/payments?order_id={order['id']}"))["data"]
+        found = await self.http.get(f"/v1/crm/payments?order_id={order['id']}", headers=self.key)
+        [payment] = found.json()["data"]
         path = f"/v1/crm/payments/{payment['id']}/refunds/{payment['recorded_refunds'][0]['id']}"
         return await self.http.post(f"{path}/reverse", json={"reason": "Salah"}, headers=self.key)
 
@@ -317,24 +318,24 @@ async def test_the_refund_of_an_erased_customer_stands(shirts):
     assert "erased" in refused.text
 
 
-@pytest.mark.parametrize("quantity", [1, 25])
+@pytest.mark.parametrize("quantity", [5, 20])
 async def test_a_correction_keeps_the_value_of_the_goods_and_earlier_days(
     shirts, gateway_db, quantity
 ):
     today = utc_now()
     await gateway_db.freeze(today - timedelta(days=2))
-    order = await shirts.paid(M=20)
+    order = await shirts.paid(M=15)
     await gateway_db.freeze(today)
     await shirts.receive_goods(5, 80_000)
 
     items = [{"line_id": shirts.variant("M"), "quantity": quantity}]
     await shirts.do(order, "corrections", items=items)
-    if quantity > 20:
+    if quantity > 15:
         await shirts.pay(order, 500_000)
 
     assert await shirts.sold_and_in_stock() == 1_600_000
     days = [each["amount"] for (each,) in await shirts.ranking("gross-profit", "cost")]
-    assert next(filter(None, days)) == 1_200_000
+    assert next(filter(None, days)) == 900_000
 
 
 async def test_an_order_that_takes_its_units_again_gets_their_present_cost(shirts):
