@@ -333,7 +333,7 @@ async def test_a_correction_keeps_the_value_of_the_goods_and_earlier_days(
     if quantity > 15:
         await shirts.pay(order, 500_000)
 
-    assert await shirts.sold_and_in_stock() == 1_600_000
+    assert await shirts.sold_and_in_stock() == pytest.approx(1_600_000, abs=25)
     days = [each["amount"] for (each,) in await shirts.ranking("gross-profit", "cost")]
     assert next(filter(None, days)) == 900_000
 

@@ -91,8 +91,8 @@ class Stock(Protocol):
     then, it never does. Switching ``track_stock`` later changes nothing for that order.
     """
 
-    async def reserve(self, order: Order, *, at_own_cost: bool = False) -> None:
-        """Reserve the order's units. They get the stock's present cost, unless ``at_own_cost``.
+    async def reserve(self, order: Order, *, had: Order | None = None) -> None:
+        """Reserve the order's units. Those that it ``had`` keep their cost; others get the stock's.
 
         Raises:
             OutOfStock: a line has insufficient stock; the caller must not commit.

@@ -253,6 +253,6 @@ async def _move_stock(uow: UnitOfWork, before: Order, after: Order) -> None:
         return replace(order, lines=tuple(lines), refunds=Refunds())
 
     await (uow.stock.release if before.holds_stock else uow.stock.put_back)(part(before))
-    await uow.stock.reserve(part(after))
+    await uow.stock.reserve(part(after), had=before)
     if not after.holds_stock:
         await uow.stock.consume(part(after))

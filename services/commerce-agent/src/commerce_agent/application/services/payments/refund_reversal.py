@@ -147,9 +147,9 @@ async def _take_units(uow: UnitOfWork, order: Order, shares: Sequence[Share]) ->
         restocked[each.item] += each.restocked
     if order.holds_stock:  # it waits for payment again, so its units are only reserved
         await uow.stock.put_back(part(refunded - restocked))
-        await uow.stock.reserve(part(refunded), at_own_cost=True)
+        await uow.stock.reserve(part(refunded), had=part(refunded))
     else:
-        await uow.stock.reserve(part(restocked), at_own_cost=True)
+        await uow.stock.reserve(part(restocked), had=part(restocked))
         await uow.stock.consume(part(restocked))
 
 

@@ -100,16 +100,15 @@ class SqlStock(TenantStore):
         # Netted, so that a changed order, which releases and reserves again, crosses no limit.
         self._added: Counter[VariantId] = Counter()
 
-    async def reserve(self, order: Order, *, at_own_cost: bool = False) -> None:
+    async def reserve(self, order: Order, *, had: Order | None = None) -> None:
         if order.is_test:
             await self._require_available(order)
         for (sku, variant_id), wanted in _to_move(order):
             if moved := await self._update(_RESERVE, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted)
-                if at_own_cost:
-                    await self._average_in(moved, -wanted, moved.own_cost)
-                elif _differ(moved.cost, moved.own_cost):
-                    await replace_cost(self._connection, order, variant_id, moved.cost)
+                if _differ(moved.cost, moved.own_cost):
+                    kept = dict(_sorted(had)).get((sku, variant_id), 0) if had else 0
+                    await self._take_again(order, moved, wanted, min(kept, wanted))
             elif (left := await self._available(order, variant_id)) is None:
                 await self._record(order, variant_id, MovementKind.MADE_TO_ORDER)
             else:
@@ -195,11 +194,23 @@ class SqlStock(TenantStore):
         return row[0] if row else 0
 
     async def _average_in(self, moved: Row[Any], units: int, cost: int | None) -> None:
-        """Bring a variant's cost up to date with units of this cost that came or left."""
+        """Bring a variant's cost up to date with units of this cost that came back."""
         if cost is not None and _differ(moved.cost, cost):
             cost = average_cost(moved.available - units, moved.cost, added=units, added_cost=cost)
-            key = {"tenant": self._tenant_id, "variant": moved.id}
-            await self._connection.execute(update(variants).where(*_BY_ID).values(cost=cost), key)
+            await self._set_cost(moved.id, cost)
+
+    async def _take_again(self, order: Order, moved: Row[Any], units: int, kept: int) -> None:
+        """Value units that are taken again: ``kept`` at the order's cost, others at today's."""
+        own = moved.own_cost
+        cost = average_cost(moved.available + units, moved.cost, added=-kept, added_cost=own)
+        await self._set_cost(moved.id, cost)
+        if kept < units:
+            cost = average_cost(kept, own, added=units - kept, added_cost=cost)
+            await replace_cost(self._connection, order, moved.id, cost)
+
+    async def _set_cost(self, variant_id: VariantId, cost: int) -> None:
+        key = {"tenant": self._tenant_id, "variant": variant_id}
+        await self._connection.execute(update(variants).where(*_BY_ID).values(cost=cost), key)
 
     async def _shift(
         self,
