@@ -66,7 +66,7 @@ async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owne
 
         await page.get_by_role("link", name="Change many").click()
         await page.locator("[name=mode]").select_option("add_percent")
-        await page.get_by_label("Amount").fill("10")
+        await page.get_by_label("Percent or Rp").fill("10")
         assert await page_problems(page) == []
         await page.get_by_role("button", name="Save").click()
         await page.get_by_role("button", name="Yes, save").click()
