@@ -20,11 +20,20 @@ PRICING = (
         name="replacement-loses-discount",
         breaks="a corrected replacement loses the percentage of its original",
         file=f"{AGENT}/domain/value_objects/orders/terms.py",
-        old="self.by_line.get(line.id, self.rate_of(line.product_id))",
-        new="(self.rate if line.quantity > 1 else Fraction(0))",
+        old="each.amount * price * units,",
+        new="each.amount * price * units * (units > 1),",
         tests=(
             f"{EXCHANGES}::test_a_replacement_keeps_its_percentage_when_corrected_and_exchanged_again",
         ),
         says='assert done["order"]["total"] == idr(80_000)',
+    ),
+    Mutant(
+        name="flat-discount-grows",
+        breaks="a flat or capped discount becomes an unlimited percentage in an exchange",
+        file=f"{AGENT}/domain/services/orders/price_terms.py",
+        old="limit * part if limit else None",
+        new="None",
+        tests=(f"{EXCHANGES}::test_a_discount_grows_only_as_far_as_it_would_on_the_order",),
+        says="assert await price_for(dresses, order, wanted) == price",
     ),
 )

@@ -158,3 +158,18 @@ async def test_a_stored_order_above_the_limit_is_listed_and_can_be_corrected(clo
 
     assert [total(each) for each in (await clothes.must("GET", "/orders"))["data"]] == [2 * 10**12]
     assert total(await corrected(clothes, order, 1)) == 10**12
+
+
+async def test_undoing_a_correction_restores_the_ready_day_and_the_due_date(clothes):
+    variants = [{"sku": "UKIR", "price": rupiah(50_000), "stock": 5}]
+    new = {"name": "Kotak ukir", "lead_days": 20, "variants": variants}
+    slow = await clothes.must("POST", "/products", new)
+    item = {"product_id": slow["id"], "variant_id": slow["variants"][0]["id"], "quantity": 1}
+    order = await clothes.paid(("KEBAYA-M", 1), amount=50_000)
+
+    later = (await clothes.correct(order, item))["order"]
+    undone = (await clothes.correct(order, {"line_id": item["variant_id"], "quantity": 0}))["order"]
+
+    assert later["ready_on"] > order["ready_on"]
+    assert later["due_at"] > order["due_at"]
+    assert (undone["ready_on"], undone["due_at"]) == (order["ready_on"], order["due_at"])

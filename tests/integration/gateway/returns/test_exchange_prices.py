@@ -1,12 +1,16 @@
 """What a replacement costs, and what correcting or exchanging it again costs."""
 
+from datetime import timedelta
 from uuid import UUID
 
 import pytest
 
+from shared.kernel.clock import utc_now
 from tests.support.gateway.app import a_member, is_problem
 from tests.support.gateway.console import opened_dialogs
 from tests.support.gateway.returns import idr
+
+CAPPED = {"percent_off": 50, "max_discount": idr(50_000)}
 
 
 async def set_prices(dresses, **prices):
@@ -37,6 +41,42 @@ async def price_of(dresses, order, size="M", wanted="L", **more):
 async def replaced(dresses, received):
     done = await dresses.step(received, "replace")
     return await dresses.must("GET", f"/orders/{done['replacement_id']}")
+
+
+def sale(price):
+    return {"sale": {"price": idr(price), "last_day": str(utc_now().date() + timedelta(days=7))}}
+
+
+async def change(dresses, size, fields):
+    path = f"/products/{dresses.product['id']}/variants/{dresses.variant(size)}"
+    await dresses.must("PATCH", path, fields)
+
+
+async def another(dresses, price, **more):
+    """Add a product, and return its ids."""
+    variants = [{"sku": "KBY", "price": idr(price), "stock": 20} | more]
+    made = await dresses.must("POST", "/products", {"name": "Kebaya", "variants": variants})
+    return {"product_id": made["id"], "variant_id": made["variants"][0]["id"]}
+
+
+async def asked_for(dresses, order, item, units=1):
+    body = dresses.request_of(order, "M", quantity=units)
+    body["items"][0] |= {f"wanted_{key}": value for key, value in item.items()}
+    return await dresses.must("POST", "/returns", body)
+
+
+async def price_for(dresses, order, item, units=1):
+    return (await dresses.step(await asked_for(dresses, order, item, units), "quote"))["price"]
+
+
+async def exchanged(dresses, asked, **terms):
+    await dresses.step(asked, "approve", **terms)
+    return await replaced(dresses, await dresses.step(asked, "receive"))
+
+
+async def corrected(dresses, order, *items):
+    done = await dresses.must("POST", f"/orders/{order['id']}/corrections", {"items": items})
+    return done["order"]["total"]["amount"]
 
 
 async def forget_terms(db, order):
@@ -164,3 +204,153 @@ async def test_the_approval_form_takes_a_price_only_with_the_right(http, dresses
     await http.post(f"{page}/approve", data=form, headers=owner)
 
     assert (await dresses.must("GET", f"/returns/{asked['id']}"))["amounts"]["price"] == 150_000
+
+
+@pytest.mark.parametrize(
+    ("voucher", "staff_price", "paid"),
+    [
+        (CAPPED, None, 50_000),
+        ({"amount_off": idr(50_000)}, None, 50_000),
+        ({"percent_off": 20}, None, 80_000),
+        ({}, 1_000, 1_000),
+    ],
+)
+async def test_what_a_replacement_keeps_covers_only_the_exchanged_units(
+    dresses, voucher, staff_price, paid
+):
+    await set_prices(dresses, M=100_000, L=100_000, S=50_000, XL=120_000)
+    asked = await dresses.request(await shipped(dresses, **voucher), "M", "L")
+    prices = {dresses.variant("M"): staff_price} if staff_price else {}
+    new = await exchanged(dresses, asked, unit_prices=prices)
+    line, added = {"line_id": dresses.variant("L")}, await another(dresses, 2_000_000)
+
+    def swap(old, size):
+        return {"line_id": dresses.variant(old), "variant_id": dresses.variant(size)}
+
+    assert await corrected(dresses, new, line | {"quantity": 20}) == paid + 1_900_000
+    assert await corrected(dresses, new, line | {"quantity": 1}) == paid
+    assert await corrected(dresses, new, swap("L", "S")) == paid // 2
+    assert await corrected(dresses, new, swap("S", "XL")) == paid + 20_000
+    assert await corrected(dresses, new, added | {"quantity": 1}) == paid + 2_020_000
+
+
+@pytest.mark.parametrize(
+    ("bought", "units", "voucher", "price"),
+    [
+        (20_000, 1, {"amount_off": idr(20_000)}, 1_980_000),
+        (60_000, 1, CAPPED, 1_950_000),
+        (40_000, 2, CAPPED, 1_975_000),
+        (33_333, 1, {"percent_off": 15}, 1_700_000),
+    ],
+)
+async def test_a_discount_grows_only_as_far_as_it_would_on_the_order(
+    dresses, bought, units, voucher, price
+):
+    await set_prices(dresses, M=bought)
+    order, wanted = await shipped(dresses, units, **voucher), await another(dresses, 2_000_000)
+
+    assert await price_for(dresses, order, wanted) == price
+
+
+@pytest.mark.parametrize(
+    ("voucher", "units", "price"),
+    [(CAPPED, 1, 950_000), ({"percent_off": 20}, 1, 800_000), ({"percent_off": 20}, 2, 1_980_000)],
+)
+async def test_a_second_exchange_keeps_the_limits(dresses, voucher, units, price):
+    await set_prices(dresses, M=100_000, L=100_000, XL=1_000_000)
+    new = await exchanged(
+        dresses, await dresses.request(await shipped(dresses, **voucher), "M", "L")
+    )
+    if units > 1:
+        await corrected(dresses, new, {"line_id": dresses.variant("L"), "quantity": units})
+        rest = {"method": "cash", "amount": idr(100_000)}
+        await dresses.must("POST", f"/orders/{new['id']}/record-payment", rest)
+    await dresses.must("POST", f"/orders/{new['id']}/ship", {})
+
+    assert await price_of(dresses, new, "L", "XL", quantity=units) == price
+
+
+@pytest.mark.parametrize(
+    ("lower", "units", "listed", "more", "price"),
+    [
+        (sale(40_000), 1, 100_000, {}, 100_000),
+        (
+            {"quantity_prices": [{"min_quantity": 12, "price": idr(50_000)}]},
+            12,
+            100_000,
+            {},
+            1_200_000,
+        ),
+        ({"sale": None}, 1, 110_000, sale(60_000), 60_000),
+    ],
+)
+async def test_another_product_has_todays_price(dresses, lower, units, listed, more, price):
+    await set_prices(dresses, M=100_000)
+    await change(dresses, "M", lower)
+    order = await shipped(dresses, units)
+
+    assert await price_for(dresses, order, await another(dresses, listed, **more), units) == price
+
+
+async def test_another_products_quantity_price_follows_a_correction(dresses):
+    await set_prices(dresses, M=100_000)
+    order, wanted = await shipped(dresses, 12), await another(dresses, 60_000)
+    path = "/products/{product_id}/variants/{variant_id}".format(**wanted)
+    await dresses.must(
+        "PATCH", path, {"quantity_prices": [{"min_quantity": 12, "price": idr(50_000)}]}
+    )
+
+    new = await exchanged(dresses, await asked_for(dresses, order, wanted, 12))
+
+    assert new["total"] == idr(600_000)
+    assert await corrected(dresses, new, {"line_id": wanted["variant_id"], "quantity": 1}) == 60_000
+
+
+async def test_a_reseller_has_her_price_for_another_product(dresses):
+    made = await dresses.must("POST", "/price-lists", {"name": "Reseller", "percent_off": 40})
+    path = f"/customers/{dresses.customer}/price-list"
+    await dresses.must("PUT", path, {"price_list_id": made["id"]})
+    order = await shipped(dresses)
+
+    assert await price_for(dresses, order, await another(dresses, 120_000)) == 72_000
+
+
+async def test_another_product_at_the_same_price_is_even_with_tax(dresses):
+    await dresses.must("PUT", "/tax", {"name": "PPN", "percent": 11})
+    await set_prices(dresses, M=33_333)
+    order = await shipped(dresses, 3, amount_off=idr(10_001))
+
+    quote = await dresses.step(
+        await asked_for(dresses, order, await another(dresses, 33_333)), "quote"
+    )
+
+    assert quote["price"] == quote["credit"]
+
+
+@pytest.mark.parametrize(
+    ("has_ended", "has_terms", "price"),
+    [(False, True, 60_000), (True, True, 60_000), (False, False, 100_000)],
+)
+async def test_a_size_that_was_on_sale_is_no_even_swap(
+    dresses, gateway_db, has_ended, has_terms, price
+):
+    await set_prices(dresses, M=100_000, L=100_000)
+    await change(dresses, "L", sale(60_000))
+    order = await shipped(dresses)
+    if has_ended:
+        await change(dresses, "L", {"sale": None})
+    if not has_terms:
+        await forget_terms(gateway_db, order)
+
+    assert await price_of(dresses, order) == price
+
+
+async def test_a_replacements_shipping_fee_needs_no_right(dresses, gateway_db, shop):
+    asked = await dresses.request(await shipped(dresses), "M", "L")
+    _, staff = await a_member(gateway_db, shop, "agent")
+
+    done = await dresses.ask(
+        "POST", f"/returns/{asked['id']}/approve", {"shipping_fee": 9_000}, staff
+    )
+
+    assert done.json()["amounts"]["due"] == 9_000

@@ -18,9 +18,9 @@ async def products_in(uow: UnitOfWork, order: Order) -> dict[ProductId, Product]
     return {each: await uow.products.get(each) for each in ids}
 
 
-async def todays_sheet(uow: UnitOfWork, order: Order) -> PriceSheet:
-    """Return what the products of an order cost its customer now."""
-    products = await products_in(uow, order)
+async def todays_sheet(uow: UnitOfWork, order: Order, *others: Product) -> PriceSheet:
+    """Return what the products of an order, and any others, cost its customer now."""
+    products = await products_in(uow, order) | {each.id: each for each in others}
     variants = [variant for each in products.values() for variant in each.variants]
     steps = {each.id: each.quantity_prices for each in variants if each.quantity_prices}
     on_sale = {each.id: each.current_price for each in variants if each.running_sale}

@@ -26,7 +26,7 @@ from commerce_agent.domain.value_objects.orders.shipping_rule import (
     ShippingRule,
     TooFar,
 )
-from commerce_agent.domain.value_objects.orders.terms import KeptDiscount, ParcelFee
+from commerce_agent.domain.value_objects.orders.terms import KeptDiscount, ParcelFee, kept_amounts
 from commerce_agent.domain.value_objects.pricing import (
     Adjustments,
     Percent,
@@ -110,12 +110,14 @@ class PriceTerms:
     round_to: int = 0
     """The total becomes the nearest multiple of this, but never zero."""
     deposit: DepositTerms = field(default_factory=DepositTerms)
-    kept_discount: KeptDiscount | None = None
-    """A replacement has this in place of a voucher and staff's discount."""
+    kept_discounts: tuple[KeptDiscount, ...] = ()
+    """A replacement has these in place of a voucher and staff's discount."""
     agreed: Bill | None = None
     """A bill that these terms may not give, such as an earlier release's. Its goods keep it."""
     earlier_parcels: Mapping[str, ParcelFee] = field(default_factory=dict)
     """The fees from before each correction, so that undoing one needs no new fee."""
+    earlier_ready_days: tuple[tuple[Mapping[ProductId, int], ReadyDay | None], ...] = ()
+    """The units and their day from before each correction that delayed the order."""
     ready: ReadyDay | None = None
 
     def under(self, rule: ShippingRule, delivery: Delivery, given: Adjustments) -> "PriceTerms":
@@ -160,8 +162,8 @@ def price_on(terms: PriceTerms, lines: Sequence[OrderLine], adjustments: Adjustm
     if agreed is not None and _goods(lines) == _goods(agreed.lines):
         return _with_shipping(replace(agreed, lines=lines), sent)
     off = discounts(lines, adjustments)
-    if terms.kept_discount is not None:
-        kept = sum(map(terms.kept_discount.off, lines), Fraction(0))
+    if terms.kept_discounts:
+        kept = sum(kept_amounts(terms.kept_discounts, lines), Fraction(0))
         off = (
             Charge(ChargeKind.DISCOUNT, Money(-divide_half_up(*kept.as_integer_ratio()), currency)),
         )

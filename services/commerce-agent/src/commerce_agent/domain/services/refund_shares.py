@@ -13,6 +13,7 @@ from uuid import UUID
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of
+from commerce_agent.domain.value_objects.orders.terms import kept_amounts
 from commerce_agent.domain.value_objects.pricing import (
     FEES,
     SHIPPING,
@@ -206,8 +207,8 @@ def _after_discounts(order: Order) -> list[int]:
             price if terms is None or terms.covers(line) else 0
             for line, price in zip(order.lines, left, strict=True)
         ]
-        if kept := order.terms.kept_discount:
-            weights = [math.ceil(kept.off(each)) for each in order.lines]
+        if kept := order.terms.kept_discounts:
+            weights = [math.ceil(each) for each in kept_amounts(kept, order.lines)]
             weights = weights if sum(weights) >= -charge.amount.amount else left
         left = _minus(left, allocate(-charge.amount.amount, weights))
     return left

@@ -1,7 +1,7 @@
 """Builds the corrected copy of a placed order: its lines, its time, its shipping and its bill."""
 
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import date, datetime
 from typing import Final
 
 from commerce_agent.application.services.delivery import add_shipping_terms, weigh
@@ -28,6 +28,7 @@ from commerce_agent.domain.services.staff_adjustments import NotShipped
 from commerce_agent.domain.value_objects.delivery import Delivery, ShippingQuote
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.orders.terms import ParcelFee
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT, Refunds, StaffShippingFee
@@ -119,18 +120,24 @@ async def _schedule(
     assert after.delivery is not None
     hours = opening_hours(tenant.business_hours, tenant.profile.hours)
     if after.lines != order.lines:
-        products = await products_in(uow, after)
-        had, has = units_by_product(order.lines), units_by_product(after.lines)
-        added = tuple(each for each in after.lines if has[each.product_id] > had[each.product_id])
-        agreed_day = order.ready if any(each.lead_days for each in products.values()) else None
-        days = filter(
-            None, (agreed_day, ready_day(replace(after, lines=added), products, hours, at=at))
-        )
-        after.ready = max(days, key=lambda each: each.day, default=None)
-    time, is_later = after.delivery.scheduled_for, after.ready not in (None, order.ready)
+        products, has = await products_in(uow, after), units_by_product(after.lines)
+        has_lead_time, days = any(each.lead_days for each in products.values()), []
+        earlier = (*after.terms.earlier_ready_days, (units_by_product(order.lines), order.ready))
+        for had, agreed in earlier:
+            added = tuple(e for e in after.lines if has[e.product_id] > had.get(e.product_id, 0))
+            needed = ready_day(replace(after, lines=added), products, hours, at=at)
+            days.append(max(agreed if has_lead_time else None, needed, key=_day))
+        after.ready = min(days, key=_day)
+        if _day(after.ready) > _day(order.ready):
+            after.terms = replace(after.terms, earlier_ready_days=earlier)
+    time, is_later = after.delivery.scheduled_for, _day(after.ready) > _day(order.ready)
     if time is not None and (time != order.delivery.scheduled_for or is_later):
         check_time(time, hours, tenant.delivery.lead_time, at, after.ready)
         after.delivery = replace(after.delivery, scheduled_for=time.astimezone(hours.zone))
+
+
+def _day(ready: ReadyDay | None) -> date:
+    return ready.day if ready else date.min
 
 
 async def _ship(

@@ -1,9 +1,9 @@
 """Checking and pricing the lines of a return, in the caller's transaction."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from commerce_agent.application.services.order_terms import products_in, terms_of, todays_sheet
+from commerce_agent.application.services.order_terms import terms_of, todays_sheet
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.entities.order_return import (
@@ -19,6 +19,7 @@ from commerce_agent.domain.services.orders.exchanges import (
     ExchangePrices,
     price_return,
     require_for_sale,
+    wanted_item,
 )
 from commerce_agent.domain.services.orders.terms import ready_day
 from commerce_agent.domain.services.returns import returnable
@@ -43,7 +44,7 @@ class ReturnItem:
 async def request_lines(
     uow: UnitOfWork, order: Order, items: Sequence[ReturnItem], others: Sequence[Return]
 ) -> tuple[ReturnLine, ...]:
-    left, lines, prices = returnable(order, others), {}, None
+    left, lines = returnable(order, others), {}
     for item in items:
         line, wanted = order.line(item.line_id), None
         if line.id in lines or item.quantity < 1:
@@ -53,8 +54,7 @@ async def request_lines(
         if item.wanted_variant_id is not None:
             _require_exchangeable(line)
             product = await uow.products.get(item.wanted_product_id or line.product_id)
-            prices = prices or await _prices(uow, order)
-            wanted = prices.wanted(line, product, item.wanted_variant_id)
+            wanted = wanted_item(product, item.wanted_variant_id)
         lines[line.id] = ReturnLine(
             line_id=line.id,
             product_id=line.product_id,
@@ -68,7 +68,7 @@ async def request_lines(
     if not lines:
         raise BadReturn
     await require_on_sale(uow, order, tuple(lines.values()))
-    return tuple(lines.values())
+    return await _priced(uow, order, tuple(lines.values()))
 
 
 async def repriced_lines(
@@ -82,7 +82,7 @@ async def repriced_lines(
     """Apply staff's choice of variants and unit prices, and price the other wanted variants."""
     if not {*changes, *unit_prices} <= {each.line_id for each in lines}:
         raise BadReturn
-    repriced, prices = [], None
+    repriced = []
     for each in lines:
         variant_id = changes.get(each.line_id, each.wanted.variant_id if each.wanted else None)
         wanted, price = None, unit_prices.get(each.line_id)
@@ -91,14 +91,13 @@ async def repriced_lines(
             product = await uow.products.get(each.product_id)
             if each.wanted and all(variant.id != variant_id for variant in product.variants):
                 product = await uow.products.get(each.wanted.product_id)
-            prices = prices or await _prices(uow, order)
-            wanted = prices.wanted(order.line(each.line_id), product, variant_id)
+            wanted = wanted_item(product, variant_id)
         if price is not None:
             if wanted is None or price < 0:
                 raise BadReturn("A price needs a replacement item, and cannot be negative.")
             wanted = replace(wanted, unit_price=price)
         repriced.append(replace(each, wanted=wanted, priced_by="" if price is None else actor))
-    return tuple(repriced)
+    return await _priced(uow, order, repriced)
 
 
 async def require_on_sale(uow: UnitOfWork, order: Order, lines: Sequence[ReturnLine]) -> None:
@@ -116,8 +115,7 @@ async def price_lines(
     actor: str,
     approved: ReturnAmounts | None = None,
 ) -> tuple[ReturnAmounts, Order | None]:
-    at, wanted = await uow.now(), [each.wanted.product_id for each in lines if each.wanted]
-    prices = await _prices(uow, order, wanted) if wanted else None
+    at, prices = await uow.now(), await _prices(uow, order, lines)
     amounts, draft = price_return(
         order, lines, prices, shipping_fee=shipping_fee, approved=approved, actor=actor, at=at
     )
@@ -133,10 +131,24 @@ def _require_exchangeable(line: OrderLine) -> None:
         raise BadReturn("An item that is not in the catalogue cannot be exchanged.")
 
 
+async def _priced(
+    uow: UnitOfWork, order: Order, lines: Sequence[ReturnLine]
+) -> tuple[ReturnLine, ...]:
+    """Price the wanted items together, because a quantity price counts them all."""
+    prices = await _prices(uow, order, lines)
+    return tuple(
+        replace(each, wanted=replace(each.wanted, unit_price=prices.unit_price(each, each.wanted)))
+        if prices and each.wanted and not each.priced_by
+        else each
+        for each in lines
+    )
+
+
 async def _prices(
-    uow: UnitOfWork, order: Order, wanted: Iterable[ProductId] = ()
-) -> ExchangePrices:
-    terms = await terms_of(uow, order)
-    terms = replace(terms, sheets=(*terms.sheets, await todays_sheet(uow, order)))  # new variants
-    others = {each: await uow.products.get(each) for each in wanted}
-    return ExchangePrices(order, terms, await products_in(uow, order) | others)
+    uow: UnitOfWork, order: Order, lines: Sequence[ReturnLine]
+) -> ExchangePrices | None:
+    wanted = [await uow.products.get(each.wanted.product_id) for each in lines if each.wanted]
+    if not wanted:
+        return None
+    terms, today = await terms_of(uow, order), await todays_sheet(uow, order, *wanted)
+    return ExchangePrices(order, terms, today, {each.id: each for each in wanted}, lines)

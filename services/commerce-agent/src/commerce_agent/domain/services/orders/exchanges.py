@@ -3,10 +3,8 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from fractions import Fraction
 from typing import NamedTuple
 
-from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import (
     BadReturn,
@@ -15,11 +13,11 @@ from commerce_agent.domain.entities.order_return import (
     WantedItem,
 )
 from commerce_agent.domain.entities.orders.errors import NotForSale
-from commerce_agent.domain.entities.orders.line import OrderLine, new_line, with_price
+from commerce_agent.domain.entities.orders.line import OrderLine, PriceKind, new_line
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.line_prices import units_by_product
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, price_lines
-from commerce_agent.domain.services.orders.price_terms import kept_discount
+from commerce_agent.domain.services.orders.price_terms import unit_discounts
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
 from commerce_agent.domain.services.pricing import (
     MAX_FEE,
@@ -29,7 +27,8 @@ from commerce_agent.domain.services.pricing import (
     tax_charges,
 )
 from commerce_agent.domain.services.returns import credit_shares
-from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.orders.terms import KeptDiscount, UnitDiscount, price_after
 from commerce_agent.domain.value_objects.pricing import (
     Adjustments,
     Share,
@@ -46,36 +45,43 @@ class ExchangePrices:
 
     order: Order
     terms: PriceTerms
+    today: PriceSheet
     products: Mapping[ProductId, Product]
-    """The order's products and the wanted ones."""
+    """The wanted ones."""
+    lines: Sequence[ReturnLine]
 
-    def wanted(self, line: OrderLine, product: Product, variant_id: VariantId) -> WantedItem:
-        """Price the variant that replaces a line's units. Raises `VariantNotFound`."""
-        variant = product.variant(variant_id)
-        surcharge = line.surcharge.amount if product.id == line.product_id else 0
-        return WantedItem(
-            product_id=product.id,
-            variant_id=variant.id,
-            sku=variant.sku,
-            name=f"{product.name} {variant.name}".strip(),
-            unit_price=self.price_of(line, product, variant).amount + surcharge,
+    def unit_price(self, returned: ReturnLine, wanted: WantedItem) -> int:
+        """Return a wanted item's price before discounts. Its own product keeps its options."""
+        old = self.order.line(returned.line_id)
+        surcharge = old.surcharge.amount if wanted.product_id == old.product_id else 0
+        return self.price_of(old, wanted.product_id, wanted.variant_id).amount + surcharge
+
+    def price_of(self, old: OrderLine, product_id: ProductId, variant_id: VariantId) -> Money:
+        """Return what a variant costs this customer in exchange for a line, without options.
+
+        A product of the order is priced on its terms, and another one on today's.
+        """
+        had = units_by_product(self.order.lines)[product_id]
+        units = had + sum(
+            each.quantity
+            for each in self.lines
+            if each.wanted and each.wanted.product_id == product_id != each.product_id
         )
 
-    def price_of(self, line: OrderLine, product: Product, variant: Variant) -> Money:
-        """Return a variant's price in exchange for a line, without options and discounts.
+        def on(variant_id: VariantId, *sheets: PriceSheet) -> OrderLine:
+            line = replace(old, product_id=product_id, variant_id=variant_id, quantity=units)
+            return price_lines([replace(line, options=())], (*sheets, self.today))[0]
 
-        It has the line's own if their list prices were or are the same. Otherwise a product of the
-        order has its price at the order's quantity, and another one its list price.
-        """
-        listed = price = variant.price
-        if units := units_by_product(self.order.lines)[product.id]:
-            plain = replace(line, product_id=product.id, variant_id=variant.id, quantity=units)
-            plain = with_price(plain, price, ())
-            [priced] = price_lines([plain], self.terms.sheets)
-            listed, price = priced.list_price, priced.unit_price
-        today = self.products[line.product_id].variant(line.variant_id).price
-        is_same = listed == line.list_price or variant.price == today
-        return line.unit_price + line.surcharge * -1 if is_same else price
+        new = on(variant_id, *(self.terms.sheets if had else ()))
+        if product_id != old.product_id:
+            return new.unit_price
+        own = old.unit_price + old.surcharge * -1
+        is_rebuilt = self.terms.agreed is not None and not self.order.terms.kept_discounts
+        if is_rebuilt and new.list_price == old.list_price:  # its lower prices of then are unknown
+            return own
+        was_on_sale = new.price_kind is PriceKind.SALE and new.unit_price.amount < own.amount
+        is_same_today = on(variant_id).unit_price == on(old.variant_id).unit_price
+        return own if is_same_today and not was_on_sale else new.unit_price
 
 
 class _Cost(NamedTuple):
@@ -85,6 +91,19 @@ class _Cost(NamedTuple):
     goods: int
     credit: Share | None = None
     """In an even swap, the returned units' money. The line takes its tax too."""
+    discounts: tuple[UnitDiscount, ...] = ()
+
+
+def wanted_item(product: Product, variant_id: VariantId) -> WantedItem:
+    """Name a variant, which `ExchangePrices` then prices. Raises `VariantNotFound`."""
+    variant = product.variant(variant_id)
+    return WantedItem(
+        product_id=product.id,
+        variant_id=variant.id,
+        sku=variant.sku,
+        name=f"{product.name} {variant.name}".strip(),
+        unit_price=variant.price.amount,
+    )
 
 
 def require_for_sale(line: OrderLine, product: Product, variant_id: VariantId) -> None:
@@ -136,35 +155,40 @@ def price_return(
         if quote := draft.delivery.quote:  # it still names the service to book
             draft.delivery = replace(draft.delivery, quote=replace(quote, fee=shipping_fee))
     costs = [
-        _cost(order, each, each.wanted, share)
+        _cost(prices, each, each.wanted, share)
         for each, share in zip(lines, shares, strict=True)
         if each.wanted
     ]
-    terms = _replacement_terms(prices, lines)
+    terms = _replacement_terms(prices)
     _fill(draft, terms, costs)
     if approved and approved.credit == credit and approved.price != draft.total.amount:
         _fill(draft, terms, _costing(approved.price - shipping_fee, costs, terms))
     return ReturnAmounts(credit=credit, price=draft.total.amount, shipping_fee=shipping_fee), draft
 
 
-def _cost(order: Order, returned: ReturnLine, wanted: WantedItem, credit: Share) -> _Cost:
-    old, kept = order.line(returned.line_id), kept_discount(order)
+def _cost(prices: ExchangePrices, returned: ReturnLine, wanted: WantedItem, credit: Share) -> _Cost:
+    order, old = prices.order, prices.order.line(returned.line_id)
+    # Staff's price becomes a discount, so that units added by a correction do not get it.
+    price = prices.unit_price(returned, wanted) if returned.priced_by else wanted.unit_price
     line = OrderLine(
         variant_id=wanted.variant_id,
         product_id=wanted.product_id,
         sku=wanted.sku,
         name=wanted.name,
-        unit_price=Money(wanted.unit_price, order.currency),
+        unit_price=Money(price, order.currency),
         quantity=returned.quantity,
     )
     if line.product_id == old.product_id:
         line = replace(line, options=old.options, note=old.note)
     if returned.priced_by:
-        return _Cost(line, line.amount.amount)
-    has_same_rate = kept.rate_of(line.product_id) == kept.rate_of(old.product_id)
-    if line.unit_price == old.unit_price and has_same_rate:
-        return _Cost(line, credit.amount if order.included_charges else credit.net, credit)
-    return _Cost(line, line.amount.amount - divide_half_up(*kept.off(line).as_integer_ratio()))
+        return _Cost(line, wanted.unit_price * line.quantity)
+    discounts = unit_discounts(order, old)
+    left = price_after(discounts, line)
+    if (line.unit_price, left) == (old.unit_price, price_after(discounts, old)):
+        goods = credit.amount if order.included_charges else credit.net
+        return _Cost(line, goods, credit, discounts)
+    off = divide_half_up(*((price - left) * line.quantity).as_integer_ratio())
+    return _Cost(line, line.amount.amount - off, None, discounts)
 
 
 def _costing(amount: int, costs: Sequence[_Cost], terms: PriceTerms) -> list[_Cost]:
@@ -177,31 +201,31 @@ def _costing(amount: int, costs: Sequence[_Cost], terms: PriceTerms) -> list[_Co
     return found
 
 
-def _replacement_terms(prices: ExchangePrices, lines: Sequence[ReturnLine]) -> PriceTerms:
+def _replacement_terms(prices: ExchangePrices) -> PriceTerms:
     """Give every variant of the wanted products its price in this exchange, for corrections."""
-    order, regular = prices.order, dict[VariantId, Money]()
-    for each in lines:
+    order, own, today = prices.order, dict[VariantId, Money](), dict[VariantId, Money]()
+    for each in prices.lines:
         if each.wanted:
             old, product = order.line(each.line_id), prices.products[each.wanted.product_id]
-            regular |= {e.id: prices.price_of(old, product, e) for e in product.variants}
+            today |= {e.id: e.price for e in product.variants}
+            if product.id in units_by_product(order.lines):
+                own |= {e.id: prices.price_of(old, product.id, e.id) for e in product.variants}
     quote = order.delivery.quote if order.delivery else None
     return PriceTerms(
-        sheets=(PriceSheet(regular=regular),),
+        sheets=(PriceSheet(regular=own), replace(prices.today, regular=today)),
         tax=prices.terms.tax,
         shipping_fee=0,
         shipping_label=quote.name if quote else "",
         deposit=DepositTerms(by_staff_only=True),
-        kept_discount=kept_discount(order),
     )
 
 
 def _fill(draft: Order, terms: PriceTerms, costs: Sequence[_Cost]) -> None:
     """Price the draft so that each line has its cost, and an even swap its credit's tax."""
-    assert terms.kept_discount is not None
-    lines, rates = _merged(costs)
-    [sheet] = terms.sheets
+    lines, kept = _merged(costs)
+    listed = zip(lines, price_lines(lines, terms.sheets), strict=True)
     sheet = PriceSheet(
-        regular={**sheet.regular, **{each.variant_id: each.list_price for each in lines}},
+        regular={e.variant_id: e.list_price for e, on in listed if e.unit_price != on.unit_price},
         surcharges={
             each.product_id: tuple(
                 o for e in lines if e.product_id == each.product_id for o in e.options
@@ -210,8 +234,8 @@ def _fill(draft: Order, terms: PriceTerms, costs: Sequence[_Cost]) -> None:
             if each.options
         },
     )
-    terms = replace(terms, kept_discount=replace(terms.kept_discount, by_line=rates), sheets=())
-    bill = price_on(terms, lines, draft.adjustments)
+    terms = replace(terms, kept_discounts=kept, sheets=(sheet, *terms.sheets))
+    bill = price_on(replace(terms, sheets=()), lines, draft.adjustments)
     service, tax = terms.tax.service_and_tax(sum(e.goods for e in costs if e.credit is None))
     service += sum(each.credit.service for each in costs if each.credit)
     tax += sum(each.credit.tax for each in costs if each.credit)
@@ -222,19 +246,18 @@ def _fill(draft: Order, terms: PriceTerms, costs: Sequence[_Cost]) -> None:
         if terms.tax.included
         else replace(bill, charges=untaxed + taxes)
     )
-    draft.take_bill(bill, replace(terms, sheets=(sheet,), agreed=bill))
+    draft.take_bill(bill, replace(terms, agreed=bill))
 
 
-def _merged(costs: Sequence[_Cost]) -> tuple[list[OrderLine], dict[LineId, Fraction]]:
-    """Join lines with the same id at their highest price, and give each its rate of discount."""
-    lines, rates = [], {}
+def _merged(costs: Sequence[_Cost]) -> tuple[list[OrderLine], tuple[KeptDiscount, ...]]:
+    """Join lines with the same id at their highest price. What they cost less is a discount."""
+    lines, kept = [], []
     for key in dict.fromkeys(each.line.id for each in costs):
         same = [each for each in costs if each.line.id == key]
-        units, goods = sum(each.line.quantity for each in same), sum(each.goods for each in same)
-        price = max(-(-goods // units), *(each.line.unit_price.amount for each in same))
-        line = same[0].line
-        lines.append(
-            replace(line, quantity=units, unit_price=replace(line.unit_price, amount=price))
-        )
-        rates[key] = 1 - Fraction(goods, price * units) if price else Fraction(0)
-    return lines, rates
+        price = max(max(-(-e.goods // e.line.quantity), e.line.unit_price.amount) for e in same)
+        line = replace(same[0].line, unit_price=replace(same[0].line.unit_price, amount=price))
+        lines.append(replace(line, quantity=sum(each.line.quantity for each in same)))
+        for each in same:
+            part = replace(line, quantity=each.line.quantity)
+            kept.append(KeptDiscount(part, part.amount.amount - each.goods, each.discounts))
+    return lines, tuple(kept)

@@ -6,15 +6,23 @@ from decimal import Decimal
 from fractions import Fraction
 
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
 from commerce_agent.domain.services.pricing import Bill, ChargeKind, PriceTerms, price_on, sum_of
+from commerce_agent.domain.services.refund_shares import paid_shares
 from commerce_agent.domain.value_objects.ids import ProductId
-from commerce_agent.domain.value_objects.orders.terms import KeptDiscount
+from commerce_agent.domain.value_objects.orders.terms import (
+    KeptDiscount,
+    UnitDiscount,
+    covered_units,
+    kept_amounts,
+    price_after,
+)
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
-from commerce_agent.domain.value_objects.pricing import Percent, TaxRule
+from commerce_agent.domain.value_objects.pricing import Discount, Percent, TaxRule
 
 
 def has_terms(order: Order) -> bool:
@@ -44,20 +52,32 @@ def with_cash_terms(terms: PriceTerms, order: Order, settings: PaymentSettings) 
     )
 
 
-def kept_discount(order: Order) -> KeptDiscount:
-    """Return the shares of the prices that an order's discounts really took off."""
-    if order.terms.kept_discount is not None:
-        return replace(order.terms.kept_discount, by_line={})
-    by_voucher = -sum_of((each for each in order.charges if each.label), ChargeKind.DISCOUNT)
-    by_staff = -sum_of(order.charges, ChargeKind.DISCOUNT) - by_voucher
-    rate = Fraction(by_staff, order.subtotal.amount - by_voucher or 1)
-    if not by_voucher or order.adjustments.voucher is None:
-        return KeptDiscount(rate=rate)
-    voucher = order.adjustments.voucher.discount
-    both = 1 - (1 - rate) * (1 - Fraction(by_voucher, voucher.spend(order.lines)))
-    if voucher.product_ids:
-        return KeptDiscount(rate=rate, by_product=dict.fromkeys(voucher.product_ids, both))
-    return KeptDiscount(rate=both)
+def unit_discounts(order: Order, line: OrderLine) -> tuple[UnitDiscount, ...]:
+    """Return the discounts that a unit of a line passes on to its replacement.
+
+    Each unit has its own part of a limit, so that several exchanges cannot exceed it together.
+    """
+    if kept := order.terms.kept_discounts:
+        mine = [(e.if_exchanged, n) for e, on, n in covered_units(kept, order.lines) if on == line]
+        rules = mine[0][0] if mine else ()
+        if rules and sum(units for each, units in mine if each == rules) == line.quantity:
+            return rules
+        off = kept_amounts(kept, order.lines)[order.lines.index(line)]
+        return (UnitDiscount(off / (line.amount.amount or 1), off / line.quantity),)
+    found: list[UnitDiscount] = []
+    left = order.subtotal.amount
+    for charge in (each for each in order.charges if each.kind is ChargeKind.DISCOUNT):
+        taken = -charge.amount.amount
+        given = order.adjustments.voucher if charge.label else order.adjustments.discount
+        rule = given.discount if given else Discount(amount_off=taken)
+        base = rule.spend(order.lines) if charge.label else left
+        rate, limit = Fraction(taken, base), rule.max_discount if rule.percent_off else taken
+        if rule.percent_off and taken != limit:
+            rate = Fraction(rule.percent_off.of(10_000), 10_000)  # without the bill's rounding
+        part = price_after(found, line) / base * rule.covers(line)
+        found.append(UnitDiscount(rate, limit * part if limit else None, rule.product_ids))
+        left -= taken
+    return tuple(found)
 
 
 def rebuilt_terms(
@@ -81,7 +101,8 @@ def rebuilt_terms(
     )
     terms = _with_charged_shipping(terms, order, tenant.selling.shipping.free_from)
     if order.adjustments.exchange_of:
-        return replace(terms, kept_discount=kept_discount(order))
+        shares = zip(order.lines, paid_shares(order), strict=False)
+        return replace(terms, kept_discounts=tuple(KeptDiscount(e, s.discount) for e, s in shares))
     deposit = DepositTerms(settings=tenant.payment_settings.deposits).including(products.values())
     return with_cash_terms(replace(terms, deposit=deposit), order, tenant.payment_settings)
 

@@ -1,31 +1,66 @@
 """Parts of an order's `PriceTerms`."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from fractions import Fraction
+from itertools import product
+from operator import attrgetter
 
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.value_objects.delivery import ShippingQuote
-from commerce_agent.domain.value_objects.ids import LineId, ProductId
+from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.pricing import StaffShippingFee
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True)
+class UnitDiscount:
+    """What one of an order's discounts takes off the unit that replaces one of its own."""
+
+    rate: Fraction
+    most: Fraction | None = None
+    """The unit's part of a flat amount or of a maximum."""
+    product_ids: frozenset[ProductId] = frozenset()
+
+
+def price_after(discounts: Iterable[UnitDiscount], line: OrderLine) -> Fraction:
+    """Return a line's unit price after each discount in turn, not rounded yet."""
+    left = Fraction(line.unit_price.amount)
+    for each in discounts:
+        if not each.product_ids or line.product_id in each.product_ids:
+            left -= min(left * each.rate, left if each.most is None else each.most)
+    return left
+
+
+@dataclass(frozen=True, slots=True)
 class KeptDiscount:
-    """The shares that an order's discounts took off, which its replacement keeps."""
+    """The amount taken off some exchanged units. A correction can lower it, but not raise it."""
 
-    rate: Fraction = Fraction(0)
-    by_product: Mapping[ProductId, Fraction] = field(default_factory=dict)
-    """For the products to which a voucher was limited."""
-    by_line: Mapping[LineId, Fraction] = field(default_factory=dict)
-    """For lines whose cost was fixed: an even swap, or a price that staff set."""
+    line: OrderLine
+    amount: int
+    if_exchanged: tuple[UnitDiscount, ...] = ()
+    """The discounts that gave it; empty if the amount was fixed, as by staff's price."""
 
-    def rate_of(self, product_id: ProductId) -> Fraction:
-        return self.by_product.get(product_id, self.rate)
 
-    def off(self, line: OrderLine) -> Fraction:
-        """Return what it takes off a line, in minor units that are not rounded yet."""
-        return self.by_line.get(line.id, self.rate_of(line.product_id)) * line.amount.amount
+def covered_units(
+    kept: Sequence[KeptDiscount], lines: Sequence[OrderLine]
+) -> Iterator[tuple[KeptDiscount, OrderLine, int]]:
+    """Find the exchanged units on their own lines, or else on other lines of their products."""
+    left, free = [each.line.quantity for each in kept], {each.id: each.quantity for each in lines}
+    for key in (attrgetter("id"), attrgetter("product_id")):
+        for (index, each), line in product(enumerate(kept), lines):
+            if key(each.line) == key(line) and (units := min(left[index], free[line.id])):
+                left[index] -= units
+                free[line.id] -= units
+                yield each, line, units
+
+
+def kept_amounts(kept: Sequence[KeptDiscount], lines: Sequence[OrderLine]) -> list[Fraction]:
+    """Return what is taken off each line. It falls in proportion for fewer or cheaper units."""
+    off = {each.id: Fraction(0) for each in lines}
+    for each, line, units in covered_units(kept, lines):
+        price = min(line.unit_price.amount, each.line.unit_price.amount)
+        off[line.id] += Fraction(each.amount * price * units, each.line.amount.amount or 1)
+    return list(off.values())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
