@@ -140,10 +140,10 @@ async def test_a_corrected_replacement_keeps_its_discount_and_its_credit(boutiqu
     assert (even.status, even.total.amount) == ("paid", 150_000)
     dearer = await correct(boutique, even, becomes="XXL")
     assert (dearer.status, dearer.amount_due.amount) == ("confirmed", 10_000)
-    await transfer(shop, dearer, 7_937)
+    await transfer(shop, dearer, 10_000)
 
     assert [await boutique.stock(sku) for sku in ("L", "S", "XXL")] == [(5, 0), (5, 0), (4, 0)]
-    assert await shop.spent() == (1, 157_937 + 12_000)
+    assert await shop.spent() == (1, 160_000 + 12_000)
 
 
 async def test_a_refund_that_the_provider_refuses_reaches_staff_and_is_sent_by_hand(boutique, shop):
