@@ -34,7 +34,7 @@ RECEIPTS = (
     Mutant(
         name="deposit-always-kept",
         breaks="the shop keeps a cancelled order's money without being asked to",
-        file=f"{SERVICES}/orders/transitions.py",
+        file=f"{SERVICES}/payments/endings.py",
         old="if order.paid and not wish.keep_deposit:",
         new="if order.paid < 0:",
         tests=(DAYS,),

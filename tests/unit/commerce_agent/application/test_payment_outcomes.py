@@ -15,7 +15,7 @@ from typing import Any, Final
 import pytest
 
 from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
-from commerce_agent.application.services.orders.transitions import cancel_order
+from commerce_agent.application.services.payments.endings import cancel_order
 from commerce_agent.application.services.payments.outcomes import PaymentOutcome
 from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.entities.payment import Payment

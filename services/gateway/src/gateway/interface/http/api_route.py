@@ -25,11 +25,9 @@ from gateway.domain.entities.api_key import Caller, ConfirmationRequired
 from gateway.domain.entities.second_factor import TwoFactorRequired
 from gateway.interface import errors
 from gateway.interface.http.fresh_caller import refresh_caller
-from gateway.interface.http.order_responses import CURRENT_REQUEST, with_order_response
 from gateway.interface.http.query_parameters import QueryParameters
 from gateway.interface.http.stream_guard import set_caller
 from gateway.interface.http.tenant_check import check_path_tenant
-from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel import limits
 from shared.kernel.errors import DomainError, Unavailable
 from shared.persistence.database import CommitUnclear
@@ -62,11 +60,6 @@ replay the stored response.
 class ApiRoute(APIRoute):
     """A route that authenticates before reading the body, so anonymous bodies are never parsed."""
 
-    def __init__(self, path: str, endpoint: Callable[..., Any], **options: Any) -> None:
-        if options.get("response_model") is OrderResponse:
-            endpoint = with_order_response(endpoint)
-        super().__init__(path, endpoint, **options)
-
     def get_route_handler(self) -> Handler:
         route_handler = super().get_route_handler()
         template = self.path
@@ -76,11 +69,7 @@ class ApiRoute(APIRoute):
 
         async def handle(request: Request) -> Response:
             parameters.check(request)
-            token = CURRENT_REQUEST.set(request)
-            try:
-                return await route_handler(request)
-            finally:
-                CURRENT_REQUEST.reset(token)
+            return await route_handler(request)
 
         async def enter(request: Request) -> Response:
             container = get_container(request)

@@ -30,8 +30,9 @@ from gateway.interface.console.delivery import settings as delivery_settings
 from gateway.interface.console.delivery import shipping as shipping_settings
 from gateway.interface.console.follow_ups import chat as chat_follow_ups
 from gateway.interface.console.follow_ups import settings as follow_up_settings
+from gateway.interface.console.orders import refund_items
 from gateway.interface.console.orders import routers as order_routers
-from gateway.interface.console.pricing import order_adjustments, rates, refund_items, tax
+from gateway.interface.console.pricing import order_adjustments, rates, tax
 from gateway.interface.console.returns import routers as return_routers
 from gateway.interface.console.settings import (
     alerts,

@@ -4,8 +4,8 @@ from dataclasses import dataclass
 
 from commerce_agent.application.services.orders.transitions import ship_order
 from commerce_agent.application.services.payments.booking import AlreadyPaid
+from commerce_agent.application.services.payments.endings import take_back_order
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
-from commerce_agent.application.services.returns.unpaid_orders import take_back_order
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.services.orders.guards import require_cash_due

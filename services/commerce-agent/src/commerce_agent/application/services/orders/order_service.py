@@ -16,17 +16,20 @@ from commerce_agent.application.services.orders.changes import (
 )
 from commerce_agent.application.services.orders.recaps import require_current_terms, show_order
 from commerce_agent.application.services.orders.transitions import (
-    cancel_order,
     confirm_order,
     deliver_order,
-    notify_cancelled,
     open_payment,
     ship_order,
+)
+from commerce_agent.application.services.payments.endings import (
+    cancel_order,
+    has_come_back,
+    notify_cancelled,
+    take_back_order,
 )
 from commerce_agent.application.services.payments.methods import payment_offer
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
-from commerce_agent.application.services.returns.unpaid_orders import has_come_back, take_back_order
 from commerce_agent.application.tasks import expiry_task, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange

@@ -6,7 +6,8 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.services.orders.order_service import CUSTOMER
-from commerce_agent.application.services.orders.transitions import cancel_order, open_payment
+from commerce_agent.application.services.orders.transitions import open_payment
+from commerce_agent.application.services.payments.endings import cancel_order
 from commerce_agent.application.services.payments.escalations import (
     escalate_failed_expiry,
     escalate_to_staff,

@@ -13,8 +13,8 @@ from commerce_agent.application.services.payments.applications import (
     complete_sale,
     release_receipts,
 )
+from commerce_agent.application.services.payments.endings import cancel_order
 from commerce_agent.application.services.payments.escalations import (
-    escalate_unapplied,
     resolve_overdue,
 )
 from commerce_agent.application.services.payments.methods import require_current_payment_terms
@@ -26,7 +26,6 @@ from commerce_agent.domain.entities.order import CancellationRequest, Order, Rec
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.payments.deadlines import hold_for
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from shared.kernel.errors import Conflict
@@ -148,34 +147,6 @@ async def open_payment(uow: UnitOfWork, order: Order) -> Payment | None:
     """Return the order's open payment attempt, if any."""
     attempts = await uow.payments.of_order(order.id)
     return next((each for each in attempts if each.status.is_open), None)
-
-
-async def cancel_order(
-    uow: UnitOfWork, order: Order, wish: CancellationRequest, *, at: datetime
-) -> None:
-    """Cancel the order as requested and release its stock, and its money unless that is kept.
-
-    No payment may be open, unless its provider was just checked. Money that arrives later has to be
-    refunded. Raises `IllegalOrderTransition`, `BadText`.
-    """
-    held = order.holds_stock
-    order.cancel(actor=wish.actor, reason=wish.reason, at=at)
-    if held:
-        await uow.stock.release(order)
-    await resolve_overdue(uow, order, at=at)
-    if order.paid and not wish.keep_deposit:
-        for receipt in await release_receipts(uow, order, actor=wish.actor, at=at):
-            await escalate_unapplied(uow, order, receipt)
-    if wish.notify:
-        await notify_cancelled(uow, order)
-
-
-async def notify_cancelled(uow: UnitOfWork, order: Order) -> None:
-    """Tell the customer that staff ended their order. A basket has no number and ends untold."""
-    is_returned = order.fulfilment_status is FulfilmentStatus.RETURNED
-    kind = NotificationKind.RETURNED if is_returned else NotificationKind.CANCELLED_BY_SHOP
-    if order.number:
-        await uow.tx.enqueue(notification_task(kind, order.id))
 
 
 async def deliver_order(uow: UnitOfWork, order: Order, *, at: datetime) -> None:

@@ -21,7 +21,7 @@ from commerce_agent.application.services.payments.receipts import (
     ReceiptDetails,
     enter_receipt,
 )
-from commerce_agent.application.services.returns.full_payments import undo_paid_credits
+from commerce_agent.application.services.payments.returns import undo_paid_credits
 from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order

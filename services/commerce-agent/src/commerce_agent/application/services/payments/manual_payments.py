@@ -20,6 +20,7 @@ from commerce_agent.application.services.payments.corrections import (
     find_reversible,
     reverse_receipt,
 )
+from commerce_agent.application.services.payments.endings import end_if_settled
 from commerce_agent.application.services.payments.escalations import resolve_unapplied
 from commerce_agent.application.services.payments.refund_reversal import (
     orders_to_lock,
@@ -29,7 +30,6 @@ from commerce_agent.application.services.payments.status_sync import (
     PaymentConflict,
     PaymentStatusSync,
 )
-from commerce_agent.application.services.returns.unpaid_orders import end_if_settled
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind

@@ -13,7 +13,7 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_unapplied,
 )
 from commerce_agent.application.services.payments.refunds import orders_concerned
-from commerce_agent.application.services.returns.reopening import reopen_return
+from commerce_agent.application.services.payments.returns import reopen_return
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, RefundInProgress

@@ -7,12 +7,13 @@ from datetime import datetime
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.services.payments.applications import lock_orders
+from commerce_agent.application.services.payments.endings import end_if_settled, follow_debt
 from commerce_agent.application.services.payments.refunds import (
     RefundRequest,
     orders_concerned,
     refund_order,
 )
-from commerce_agent.application.services.returns.lines import (
+from commerce_agent.application.services.return_lines import (
     ReturnItem,
     price_lines,
     repriced_lines,
@@ -21,11 +22,9 @@ from commerce_agent.application.services.returns.lines import (
 )
 from commerce_agent.application.services.returns.notifications import (
     notify_customer,
-    open_return_ticket,
-    sync_ticket,
 )
 from commerce_agent.application.services.returns.replacement import place_replacement
-from commerce_agent.application.services.returns.unpaid_orders import end_if_settled, follow_debt
+from commerce_agent.application.services.tickets.returns import open_return_ticket, sync_ticket
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, OrderNotFound

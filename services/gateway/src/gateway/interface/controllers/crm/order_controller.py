@@ -17,11 +17,14 @@ from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
+from gateway.interface.controllers.crm.orders.responses import (
+    OrderRoute,
+    order_response,
+    order_responses,
+)
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
-from gateway.interface.http.order_responses import order_response, order_responses
 from gateway.interface.schemas.common import Cursor, ExpectedVersion, Limit, PageOf, set_etag
 from gateway.interface.schemas.orders import (
     Cancellation,
@@ -44,7 +47,7 @@ from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders", tags=["orders"], route_class=ApiRoute
+    prefix="/v1/crm/tenants/{tenant_id}/orders", tags=["orders"], route_class=OrderRoute
 )
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]

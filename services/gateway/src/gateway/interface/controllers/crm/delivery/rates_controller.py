@@ -13,8 +13,8 @@ from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMetho
 from commerce_agent.domain.value_objects.ids import OrderId
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.controllers.crm.orders.responses import OrderRoute
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.delivery import (
     RateRequest,
     RatesResponse,
@@ -24,7 +24,7 @@ from gateway.interface.schemas.delivery import (
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipping"], route_class=ApiRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipping"], route_class=OrderRoute)
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]

@@ -20,9 +20,8 @@ from commerce_agent.domain.value_objects.orders.corrections import CorrectionReq
 from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.controllers.crm.orders.responses import OrderRoute, order_response
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.http.order_responses import order_response
 from gateway.interface.schemas.common import ExpectedVersion, MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.options import Options
 from gateway.interface.schemas.orders import CustomItemChange, LocationBody, OrderResponse
@@ -31,7 +30,7 @@ from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=ApiRoute
+    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=OrderRoute
 )
 
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]

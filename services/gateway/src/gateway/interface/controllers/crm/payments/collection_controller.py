@@ -13,8 +13,8 @@ from commerce_agent.domain.entities.payments.proof import ProofNotFound, ProofSt
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.controllers.crm.orders.responses import OrderRoute
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_response
 from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import Cancellation, OrderResponse
@@ -50,7 +50,7 @@ class PaymentProofResponse(common.ResponseBody):
         return cls.model_validate(overview.proof).model_copy(update=others)
 
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=OrderRoute)
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]

@@ -10,9 +10,9 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.controllers.crm.orders.responses import OrderRoute
 from gateway.interface.controllers.crm.payments.manual_payment_controller import Recorder
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit
 from gateway.interface.schemas.deposits import (
     CollectLater,
@@ -23,7 +23,7 @@ from gateway.interface.schemas.deposits import (
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=OrderRoute)
 
 ShopReader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 ShopWriter = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]

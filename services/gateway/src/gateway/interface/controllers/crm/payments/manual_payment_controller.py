@@ -8,9 +8,8 @@ from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, get_container
 from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.controllers.crm.orders.responses import OrderRoute, order_response
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.http.order_responses import order_response
 from gateway.interface.schemas.common import PageOf
 from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.payments import PaymentResponse, PaymentReversal
@@ -23,7 +22,7 @@ from gateway.interface.schemas.receipts import (
 )
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=OrderRoute)
 
 Recorder = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENTS_RECORD))]
 Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]

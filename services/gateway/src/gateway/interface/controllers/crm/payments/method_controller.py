@@ -23,8 +23,8 @@ from commerce_agent.domain.value_objects.pricing import Percent
 from gateway.application.services.product_images import IMAGE_TYPES, ProductImageService
 from gateway.crm.dependencies import PathTenant, Service, current_caller, get_container
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.controllers.crm.orders.responses import OrderRoute
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_body
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.common import RequestBody
@@ -143,7 +143,7 @@ class PaymentMethodChoice(RequestBody):
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}",
     tags=["payments"],
-    route_class=ApiRoute,
+    route_class=OrderRoute,
     dependencies=FRESH_CALLER,
 )
 

@@ -10,14 +10,14 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import OrderId
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.controllers.crm.orders.responses import OrderRoute
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.pricing import DiscountBody, ShippingFeeBody, VoucherCode
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=ApiRoute
+    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=OrderRoute
 )
 
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]

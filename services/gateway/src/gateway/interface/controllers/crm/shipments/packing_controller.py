@@ -16,15 +16,14 @@ from commerce_agent.domain.services.shipments.packing import packing_hold, pick_
 from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.controllers.crm.orders.responses import OrderRoute, order_responses
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.http.order_responses import order_responses
 from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/shipments", tags=["shipments"], route_class=ApiRoute
+    prefix="/v1/crm/tenants/{tenant_id}/shipments", tags=["shipments"], route_class=OrderRoute
 )
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]

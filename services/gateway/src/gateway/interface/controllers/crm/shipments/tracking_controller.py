@@ -20,15 +20,15 @@ from gateway.interface.controllers.crm.import_controller import (
     ImportWarningResponse,
     import_options,
 )
+from gateway.interface.controllers.crm.orders.responses import OrderRoute
 from gateway.interface.controllers.crm.shipments.packing_controller import Refusal, Writer
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import spooled_body
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel import limits
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipments"], route_class=ApiRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipments"], route_class=OrderRoute)
 
 
 class TrackingNumber(RequestBody):

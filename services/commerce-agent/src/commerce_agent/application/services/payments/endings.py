@@ -1,18 +1,23 @@
-"""What becomes of an unpaid order whose goods come back, in the caller's transaction."""
+"""Ending an unpaid order that is cancelled or comes back, in the caller's transaction."""
 
 from datetime import datetime
 
-from commerce_agent.application.services.orders.transitions import cancel_order
 from commerce_agent.application.services.payments.applications import (
     close_outdated_links,
     complete_sale,
+    release_receipts,
 )
-from commerce_agent.application.services.payments.escalations import resolve_overdue
+from commerce_agent.application.services.payments.escalations import (
+    escalate_unapplied,
+    resolve_overdue,
+)
 from commerce_agent.application.services.payments.rest import process_rest
-from commerce_agent.application.services.returns.notifications import sync_ticket
+from commerce_agent.application.services.tickets.returns import sync_ticket
+from commerce_agent.application.tasks import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.entities.order_return import ReturnAmounts
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.orders.guards import require_returns_received
 from commerce_agent.domain.services.orders.return_credits import (
     book_credit,
@@ -20,7 +25,7 @@ from commerce_agent.domain.services.orders.return_credits import (
     drop_credits,
 )
 from commerce_agent.domain.services.returns import credit_of, is_all_back
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 
 
 async def follow_debt(uow: UnitOfWork, order: Order, before: Order, *, at: datetime) -> bool:
@@ -73,3 +78,31 @@ async def take_back_order(uow: UnitOfWork, order: Order, request: CancellationRe
     credit_other_arrivals(order, returns, at=at)
     await uow.stock.put_back(order)
     await cancel_order(uow, order, request, at=at)
+
+
+async def cancel_order(
+    uow: UnitOfWork, order: Order, wish: CancellationRequest, *, at: datetime
+) -> None:
+    """Cancel the order as requested and release its stock, and its money unless that is kept.
+
+    No payment may be open, unless its provider was just checked. Money that arrives later has to be
+    refunded. Raises `IllegalOrderTransition`, `BadText`.
+    """
+    held = order.holds_stock
+    order.cancel(actor=wish.actor, reason=wish.reason, at=at)
+    if held:
+        await uow.stock.release(order)
+    await resolve_overdue(uow, order, at=at)
+    if order.paid and not wish.keep_deposit:
+        for receipt in await release_receipts(uow, order, actor=wish.actor, at=at):
+            await escalate_unapplied(uow, order, receipt)
+    if wish.notify:
+        await notify_cancelled(uow, order)
+
+
+async def notify_cancelled(uow: UnitOfWork, order: Order) -> None:
+    """Tell the customer that staff ended their order. A basket has no number and ends untold."""
+    is_returned = order.fulfilment_status is FulfilmentStatus.RETURNED
+    kind = NotificationKind.RETURNED if is_returned else NotificationKind.CANCELLED_BY_SHOP
+    if order.number:
+        await uow.tx.enqueue(notification_task(kind, order.id))

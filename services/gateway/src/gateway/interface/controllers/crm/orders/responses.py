@@ -1,6 +1,6 @@
 """Builds the REST response of an order, with the stage and the actions of the request's caller.
 
-Released routes cannot gain a parameter, so `ApiRoute` passes the request in a context variable.
+Released routes cannot gain a parameter, so `OrderRoute` passes the request in a context variable.
 """
 
 from collections.abc import Awaitable, Callable, Sequence
@@ -10,22 +10,45 @@ from functools import wraps
 from typing import Any, Final
 
 from starlette.requests import Request
+from starlette.responses import Response
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.progress import OrderFacts, progress_of
 from commerce_agent.domain.value_objects.orders.stages import Rights
 from gateway.crm.dependencies import get_container
+from gateway.interface.http.api_route import ApiRoute, Handler
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import Unavailable
 
-CURRENT_REQUEST: Final[ContextVar[Request | None]] = ContextVar("request", default=None)
+_REQUEST: Final[ContextVar[Request | None]] = ContextVar("request", default=None)
+
+
+class OrderRoute(ApiRoute):
+    """The route class of every router whose responses hold an order."""
+
+    def __init__(self, path: str, endpoint: Callable[..., Any], **options: Any) -> None:
+        if options.get("response_model") is OrderResponse:
+            endpoint = _with_order_response(endpoint)
+        super().__init__(path, endpoint, **options)
+
+    def get_route_handler(self) -> Handler:
+        route_handler = super().get_route_handler()
+
+        async def handle(request: Request) -> Response:
+            token = _REQUEST.set(request)
+            try:
+                return await route_handler(request)
+            finally:
+                _REQUEST.reset(token)
+
+        return handle
 
 
 async def order_responses(orders: Sequence[Order]) -> list[OrderResponse]:
     """Build the responses of one shop's orders, with one transaction for all."""
     rights, facts = Rights.NONE, {each.id: OrderFacts(now=utc_now()) for each in orders}
-    if orders and (request := CURRENT_REQUEST.get()):
+    if orders and (request := _REQUEST.get()):
         rights = request.scope["state"]["caller"].order_rights
         # The route may have committed a change, which an error would make its caller repeat.
         with suppress(Unavailable):
@@ -44,7 +67,7 @@ async def order_response(order: Order) -> OrderResponse:
     return (await order_responses([order]))[0]
 
 
-def with_order_response(route: Callable[..., Awaitable[Any]]) -> Callable[..., Awaitable[Any]]:
+def _with_order_response(route: Callable[..., Awaitable[Any]]) -> Callable[..., Awaitable[Any]]:
     """Wrap a route so that an order that it returns becomes its `order_response`."""
 
     @wraps(route)

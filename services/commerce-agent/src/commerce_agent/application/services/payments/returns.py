@@ -1,4 +1,4 @@
-"""Money that also pays for units which have come back, in the caller's transaction.
+"""What a payment or a reversed refund does to returns, in the caller's transaction.
 
 A courier remits what it collected at the door, whatever was returned since.
 """
@@ -6,11 +6,12 @@ A courier remits what it collected at the door, whatever was returned since.
 from collections.abc import Sequence
 from datetime import datetime
 
-from commerce_agent.application.services.returns.reopening import reopen_return
+from commerce_agent.application.services.return_lines import price_lines
+from commerce_agent.application.services.tickets.returns import sync_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
-from commerce_agent.domain.services.orders.return_credits import drop_credits
+from commerce_agent.domain.services.orders.return_credits import before_credit, drop_credits
 from commerce_agent.domain.services.returns import credit_of
 from shared.kernel.money import Money
 
@@ -50,3 +51,16 @@ async def _undoable(uow: UnitOfWork, order: Order, reopens: bool) -> dict[Return
         if is_undoable and (credit := credit_of(order, each)):
             found[each] = credit.amount
     return found
+
+
+async def reopen_return(
+    uow: UnitOfWork, order: Order, found: Return, *, actor: str, at: datetime
+) -> None:
+    """Let it wait for a refund or a replacement again. Raises `OutOfStock`."""
+    found.reopen(actor=actor, at=at)
+    if found.is_exchange:  # the refund's amounts have no price, which would make it free
+        found.amounts, _ = await price_lines(
+            uow, before_credit(order, found), found.lines, 0, actor
+        )
+    await uow.stock.reserve_wanted(order, found)
+    await sync_ticket(uow, found, actor=actor)
