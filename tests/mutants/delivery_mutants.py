@@ -1,7 +1,7 @@
 """Faults of shipping: where an order may go, and which fee it gets."""
 
+from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import DID_NOT_RAISE, Mutant
-from tests.mutants.payment_mutants import AGENT
 
 SHIPPING = (
     Mutant(

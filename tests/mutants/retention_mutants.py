@@ -1,7 +1,7 @@
 """Faults of retention."""
 
+from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import Mutant
-from tests.mutants.payment_mutants import AGENT
 
 RETENTION = (
     Mutant(

@@ -1,7 +1,7 @@
 """Faults of custom tools: a call that happens twice, and a result that is trusted."""
 
+from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import Mutant
-from tests.mutants.payment_mutants import AGENT
 
 CUSTOM_TOOLS = (
     Mutant(

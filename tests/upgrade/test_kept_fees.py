@@ -3,7 +3,7 @@
 from shared.persistence.migrate import migrate
 from tests.support import rows
 from tests.upgrade.release import RELEASE_0_3
-from tests.upgrade.test_expenses import TABLES, a_remitted_order
+from tests.upgrade.remitted_order import TABLES, a_remitted_order
 
 
 async def test_a_fee_is_refundable_unless_its_order_has_ended(postgres):

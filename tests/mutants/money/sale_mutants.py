@@ -1,7 +1,7 @@
 """Faults of sale prices."""
 
+from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import Mutant
-from tests.mutants.payment_mutants import AGENT
 
 TESTS = "tests/integration/gateway/prices/test_sale_prices.py"
 

@@ -1,7 +1,7 @@
 """Faults of receipts and books: whose money it is, and on which day it counts."""
 
+from tests.mutants.money.payment_mutants import AGENT, SERVICES
 from tests.mutants.mutant import DID_NOT_RAISE, Mutant
-from tests.mutants.payment_mutants import AGENT, SERVICES
 
 TESTS = "tests/integration/commerce_agent/payments"
 PARTS = f"{TESTS}/test_receipts.py"

@@ -1,7 +1,7 @@
 """Faults of an order's stages: goods that leave although something should hold them."""
 
+from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import DID_NOT_RAISE, Mutant
-from tests.mutants.payment_mutants import AGENT
 
 PROGRESS = "tests/unit/commerce_agent/domain/orders/test_progress.py"
 ACTIONS = "tests/integration/gateway/corrections/test_order_actions.py"

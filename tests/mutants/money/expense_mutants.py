@@ -1,7 +1,7 @@
 """Faults of expenses: a charge that counts after its booking has ended."""
 
+from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import Mutant
-from tests.mutants.payment_mutants import AGENT
 
 TESTS = "tests/integration/gateway/expenses/test_expenses.py"
 

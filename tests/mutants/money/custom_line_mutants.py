@@ -1,7 +1,7 @@
 """Faults of custom lines."""
 
+from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import Mutant
-from tests.mutants.payment_mutants import AGENT
 
 TESTS = "tests/integration/gateway/corrections/test_custom_lines.py"
 

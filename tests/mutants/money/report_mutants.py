@@ -1,7 +1,7 @@
 """Faults of profit and best sellers: what came back, and what the goods cost."""
 
+from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import Mutant
-from tests.mutants.payment_mutants import AGENT
 
 FACTS = f"{AGENT}/infrastructure/persistence/reports"
 TESTS = "tests/integration/gateway/reports/test_profit.py"
