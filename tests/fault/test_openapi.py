@@ -224,6 +224,7 @@ async def everything(platform: AttackedPlatform) -> Mapping[str, str]:
         "whatsapp_template_id": str(new_id()),
         "question_id": str(new_id()),
         "refund_id": str(new_id()),
+        "expense_id": str(new_id()),
         "tool_id": str(new_id()),  # a tool that exists would be called
         "device_id": str(new_id()),
         "key_id": "abcdefghijkl",  # a key that exists would be the one that asks
