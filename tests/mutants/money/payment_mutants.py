@@ -156,7 +156,7 @@ MONEY = (
         breaks="an item added twice is reserved and charged only once",
         file=f"{AGENT}/domain/entities/orders/basket.py",
         old="return self.set_quantity(existing.id, units,",
-        new="return self.set_quantity(existing.id, quantity,",
+        new="return self.set_quantity(existing.id, added.quantity,",
         tests=(
             "tests/unit/commerce_agent/domain/orders/test_order.py"
             "::test_the_same_variant_twice_is_one_line_of_the_sum",
