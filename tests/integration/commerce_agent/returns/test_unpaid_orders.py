@@ -1,8 +1,12 @@
 """Returns on orders that are not paid in full, and the endings of every return."""
 
+from datetime import timedelta
+from zoneinfo import ZoneInfo
+
 import pytest
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
+from commerce_agent.application.ports.reports import Metric
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.payments.refunds import RefundRequest, refund_order
@@ -14,8 +18,12 @@ from commerce_agent.domain.value_objects.pricing import (
     StaffDiscount,
     StaffShippingFee,
 )
+from commerce_agent.domain.value_objects.reports.period import Period
+from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
+from shared.kernel.clock import utc_now
 from tests.support.commerce.payments.receipts import fresh, idr, transfer, unsolved
 from tests.support.commerce.payments.shop import reverse, service
+from tests.support.money.steps import ZONE
 
 DRESS, SHIPPING, COD_FEE = 189_000, 12_000, 2_000
 FREE_SHIPPING = StaffShippingFee(amount=0, reason="Promo", actor="Dewi")
@@ -298,3 +306,41 @@ async def test_the_audit_accepts_a_waiver_of_all_that_a_refund_and_a_reversal_le
     await waive(shop, order)
 
     assert await standing(shop, order) == ("shipped", 0)  # the fixture runs the audit
+
+
+async def figures_until_yesterday(shop):
+    """Let two days pass, and return a function that reads the figures of the days before."""
+    totals, today = SqlReportTotals(shop.database), utc_now().astimezone(ZoneInfo(ZONE)).date()
+    await shop.later(hours=48)
+
+    async def read():
+        assert await totals.refresh(shop.tenant_id, seconds=60)
+        period = Period(today - timedelta(days=1), today)
+        return sorted(await totals.by_day(shop.tenant_id, list(Metric), period))
+
+    return read
+
+
+async def test_a_sale_that_a_return_completes_counts_on_that_day(boutique, shop):
+    order = await on_credit(boutique, {"M": 2}, paid=300_000)
+    received = await boutique.received(order, boutique.item("M"))
+    past = await figures_until_yesterday(shop)
+    before = await past()
+
+    await boutique.do("refund", received)
+
+    assert await standing(shop, order) == ("shipped", 0)
+    assert await past() == before != []
+
+
+async def test_a_reversed_sale_keeps_a_credit_that_a_remittance_takes_back(boutique, shop):
+    order = await by_cod(boutique, {"M": 2})
+    await boutique.do("refund", await boutique.received(order, boutique.item("M")))
+    await transfer(shop, order, order.total.amount - DRESS)
+    past = await figures_until_yesterday(shop)
+    before = await past()
+
+    await reverse(shop, order)
+    await transfer(shop, order, order.total.amount)
+
+    assert await past() == before != []

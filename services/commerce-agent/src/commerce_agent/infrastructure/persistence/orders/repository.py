@@ -217,8 +217,8 @@ class SqlOrderRepository(TenantStore):
             if "corrected_at" in changes and changes.keys() & {"lines", "charges"}:
                 stays_sold = order.status.is_paid and was_paid
                 costs = await close_bill(self._connection, order, stays_sold=stays_sold)
-            elif "refunds" in changes and was_paid and order.status is OrderStatus.CONFIRMED:
-                # A reopened order's credits are booked anew, and its earlier sale keeps the old.
+            elif "refunds" in changes and OrderStatus.CONFIRMED in (order.status, before["status"]):
+                # An unpaid order's credits can be taken back, and an earlier sale keeps them.
                 await close_bill(self._connection, order, stays_sold=False)
             own = {name: value for name, value in changes.items() if name != "lines"}
             # All of them, because those of the loaded row may have been stale.

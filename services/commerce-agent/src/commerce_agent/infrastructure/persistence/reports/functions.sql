@@ -170,6 +170,9 @@ BEGIN
     IF is_paid THEN
         SELECT greatest(moment, max(w.at), NEW.confirmed_at) INTO moment
         FROM jsonb_to_recordset(NEW.write_offs) w (at timestamptz);
+        SELECT greatest(moment, max(r.at)) INTO moment
+        FROM jsonb_to_recordset(NEW.refunds -> 'done') r (at timestamptz, is_credit boolean)
+        WHERE r.is_credit;
     END IF;
     SELECT max(at) INTO previous FROM sale_entries
     WHERE tenant_id = NEW.tenant_id AND order_id = NEW.id;
