@@ -30,7 +30,8 @@ async def test_the_page_leads_from_a_wish_to_cancel_to_the_refund(http, clothes,
     form = {"amount": str(order["total"]["amount"]), "order": order["id"]}
     assert (await http.post(refund, data=form, headers=owner)).status_code == 204
 
-    assert "asks to cancel" not in (await text_of(http, url, owner)).lower()
+    decline = f"{url}/decline-request"
+    assert (decline in page, decline in await text_of(http, url, owner)) == (True, False)
     assert await clothes.open_tickets() == []
 
 
