@@ -18,7 +18,7 @@ STAGES = (
     ),
     Mutant(
         name="request-outlives-order",
-        breaks="a wish to cancel keeps waiting after the order is refunded",
+        breaks="a request to cancel keeps waiting after the order is refunded",
         file=f"{AGENT}/application/event_handlers.py",
         old="OrderCancelled | OrderExpired | OrderRefunded | OrderReversed: end_request",
         new="OrderCancelled | OrderExpired | OrderReversed: end_request",

@@ -12,7 +12,7 @@ _EXCHANGED = """(SELECT coalesce(sum(s.net + s.service + s.tax), 0)
          AS r (shares jsonb, is_exchange boolean, is_credit boolean),
          jsonb_to_recordset(r.shares) AS s (net bigint, service bigint, tax bigint)
     WHERE r.is_exchange OR r.is_credit)"""
-"""What returns took off the order ``o`` without a refund: for replacements, or off its debt."""
+"""The exchanges and credits of the order ``o``: returns that paid nothing out."""
 
 RULES = (
     Rule(

@@ -1,4 +1,4 @@
-"""An order's `actions` are exactly those that succeed, and a wish to cancel holds its goods."""
+"""An order's `actions` are exactly those that succeed, and a request to cancel holds its goods."""
 
 from uuid import UUID
 

@@ -1,4 +1,4 @@
-"""The pages around an order: a wish to cancel, and a chat that the member may not open."""
+"""The pages around an order: a request to cancel, and a chat that the member may not open."""
 
 import re
 from uuid import UUID

@@ -172,7 +172,7 @@ class Order(Basket, Fulfilment):
     def request_correction(self, request: CorrectionRequest, *, at: datetime) -> None:
         """Note the customer's request. It takes the place of one that is waiting.
 
-        It also keeps that one's time, unless only one of them is a wish to cancel.
+        It also keeps that one's time, unless only one of them is a request to cancel.
         """
         if request != self.waiting_request:
             is_same_kind = self.waiting_request and self.is_asked_to_cancel == request.cancels
@@ -185,7 +185,7 @@ class Order(Basket, Fulfilment):
             )
 
     def approve_request(self) -> None:
-        """Note that a correction answers the waiting request. It cannot answer a wish to cancel.
+        """Note that a correction answers the waiting request. It cannot answer a request to cancel.
 
         Raises `NoRequestWaiting`, `CorrectionWaiting`.
         """

@@ -152,7 +152,7 @@ class Payment(Aggregate):
     is_remittance: bool = False
     """True if it was recorded for a COD order after dispatch, so that a courier collected it."""
     kept_fees: Mapping[OrderId, int] = field(default_factory=dict)
-    """What a courier or a bank kept of the customer's money for each order."""
+    """The fee that a courier or a bank kept, by order."""
     borne_fees: Mapping[OrderId, int] = field(default_factory=dict)
     """The fees that `bear_fee` has moved from `kept_fees` into the balance."""
     payouts: tuple[Payout, ...] = ()
@@ -262,7 +262,7 @@ class Payment(Aggregate):
 
     @property
     def gross_applied(self) -> dict[OrderId, int]:
-        """What the customer has paid for each order: `applied`, and the kept fee."""
+        """The customer's payment for each order: `applied` plus the kept fee."""
         applied, fees = self.applied, self.kept_fees if self.status.has_money else {}
         return {key: applied.get(key, 0) + fees.get(key, 0) for key in (*applied, *fees)}
 

@@ -104,7 +104,7 @@ class PriceTerms:
     payment_fee: int = 0
     payment_rate: Percent = field(default_factory=Percent)
     min_payment_fee: int = 0
-    """What the courier charges for collecting the cash."""
+    """The courier's fee for collecting the cash."""
     payment_label: str = ""
     unique_amount: int = 0
     round_to: int = 0

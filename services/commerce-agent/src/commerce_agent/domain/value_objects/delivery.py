@@ -128,7 +128,7 @@ class Delivery:
 
     @property
     def courier_cod_fee(self) -> int:
-        """What the quoted courier charges for collecting cash."""
+        """The quoted courier's fee for collecting cash."""
         return (self.quote.cod_fee or 0) if self.quote else 0
 
     def agreed_details(self) -> list[object]:

@@ -343,7 +343,7 @@ class Posting:
     fee_order_id: OrderId | None = None
     """The order whose fee `LedgerAccount.BORNE` holds, unless it is the payment's own."""
     refund_method: ManualMethod | None = None
-    """How a refund left the shop, unless that was the way its receipt came."""
+    """The method and account of a refund, if they differ from its receipt's."""
     refund_account: str | None = None
 
 

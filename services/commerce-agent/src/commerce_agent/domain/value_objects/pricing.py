@@ -250,7 +250,7 @@ class RefundItems:
     shipping: bool = False
     fees: bool = False
     shares: tuple["Share", ...] = ()
-    """What is left to pay for the units, if a credit has covered a part of them."""
+    """The rest of the units' value, if a credit has covered a part of them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

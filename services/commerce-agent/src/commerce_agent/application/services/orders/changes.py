@@ -58,7 +58,7 @@ class OrderChanges:
         Raises:
             OrderNotFound: there is no such order.
             OrderNotChangeable: also if closing the link shows that it was paid.
-            CorrectionWaiting: staff have yet to decide the customer's wish to cancel.
+            CorrectionWaiting: staff have yet to decide the customer's request to cancel.
             PaymentStillOpen: the provider has not confirmed that the link is closed.
         """
         fence = effect.key if effect else None
@@ -85,7 +85,7 @@ class OrderChanges:
         async with self.uow(tenant_id, fence) as uow:
             order = await uow.orders.get(order_id)
             require_changeable(order)
-            if fence is None:  # the customer's own change, in a turn, withdraws the wish
+            if fence is None:  # the customer's own change, in a turn, withdraws the request
                 order.require_not_asked_to_cancel()
             payments = [each for each in await _unpaid_attempts(uow, order) if each.status.is_open]
             for payment in payments:

@@ -62,7 +62,7 @@ class CorrectionRequests:
                 known = {None, *(each.id for each in order.lines)}  # staff may have removed one
                 items = tuple(each for each in waiting.items if each.line_id in known)
                 request = replace(waiting, items=items).merged_with(request)
-                if waiting.cancels != request.cancels:  # its ticket names the other wish
+                if waiting.cancels != request.cancels:  # its ticket names the other request
                     await resolve_request_ticket(uow, order, actor=_OPENED_BY, at=at)
             if not request.cancels:
                 corrected_delivery(order, request)

@@ -52,7 +52,7 @@ class RefundRequest:
     by_hand: bool = False
     restock: bool | None = None
     method: ManualMethod | None = None
-    """How staff paid their part; ``None`` for the way that each receipt came."""
+    """The method by which staff paid their part; ``None`` for that of each receipt."""
     paid_from: str | None = None
     """The shop's account that it left, by number or bank."""
     return_id: ReturnId | None = None

@@ -1,4 +1,4 @@
-"""What a payment or a reversed refund does to returns, in the caller's transaction.
+"""The effects of a payment or a reversed refund on returns, in the caller's transaction.
 
 A courier remits what it collected at the door, whatever was returned since.
 """

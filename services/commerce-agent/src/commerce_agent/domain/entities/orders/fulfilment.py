@@ -55,7 +55,7 @@ class Fulfilment(Settlement):
         return self.waiting_request is not None and self.waiting_request.cancels
 
     def require_not_asked_to_cancel(self) -> None:
-        """Raise `CorrectionWaiting` while the customer's wish to cancel is undecided."""
+        """Raise `CorrectionWaiting` while the customer's request to cancel is undecided."""
         if self.is_asked_to_cancel:
             raise CorrectionWaiting(
                 "The customer has asked to cancel. Cancel or refund the order, or decline it."

@@ -135,12 +135,12 @@ class Settlement(OrderState):
 
     @property
     def kept_fee(self) -> int:
-        """What couriers and banks kept of the customer's money, unless `paid` has it by now."""
+        """The fees that couriers and banks kept, unless `paid` includes them by now."""
         return self.written_off.amount - self.written_off_as(WriteOffKind.WAIVED)
 
     @property
     def gross_paid(self) -> int:
-        """What the customer has paid and not got back, which refunds and exchanges share out."""
+        """The amount that the customer has paid and not got back, including kept fees."""
         return self.paid + self.kept_fee
 
     @property

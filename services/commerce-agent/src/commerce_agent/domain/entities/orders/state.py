@@ -81,7 +81,7 @@ class OrderState(Aggregate):
     """The time of the last correction by staff."""
     requested: RequestedCorrection | None = None
     terms: PriceTerms = NO_TERMS
-    """What it was priced on. An order of release 0.3.0 or earlier has none."""
+    """The terms that it was priced on. An order of release 0.3.0 or earlier has none."""
 
     @property
     def is_open(self) -> bool:

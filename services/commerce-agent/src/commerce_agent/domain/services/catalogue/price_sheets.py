@@ -13,7 +13,7 @@ from shared.kernel.money import Money
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PriceSheet:
-    """What all variants and options of some products cost one customer at one time."""
+    """One customer's prices for all variants and options of some products, at one time."""
 
     regular: Mapping[VariantId, Money]
     surcharges: Mapping[ProductId, tuple[ChosenOption, ...]] = field(default_factory=dict)

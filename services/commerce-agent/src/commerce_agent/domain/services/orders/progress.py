@@ -1,4 +1,4 @@
-"""An order's stage, its next step and the actions that somebody may take.
+"""An order's stage, its next step and the actions that a caller may take.
 
 An action is allowed if its own method or guard accepts a copy of the order, so this module holds no
 second copy of their conditions.
@@ -23,7 +23,7 @@ from shared.kernel.errors import Conflict
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OrderFacts:
-    """What an order's actions depend on besides the order."""
+    """The data beside the order on which its actions depend."""
 
     now: datetime
     payments: Sequence[Payment] = ()
@@ -44,7 +44,7 @@ class Progress:
     decisions: tuple[Action, ...]
     """Those of the usual actions that decide the customer's waiting request."""
     next_step: Action | None
-    """``None`` if the order has ended, or waits for somebody else or for its ready day."""
+    """``None`` if the order has ended, or waits for another person or for its ready day."""
     is_before_ready_day: bool
 
 
@@ -123,7 +123,7 @@ def _decisions(order: Order) -> Iterator[Action]:
 
 
 def _ending(order: Order) -> Action:
-    """Return the action that grants a wish to cancel."""
+    """Return the action that grants a request to cancel."""
     if order.status.is_paid and not order.is_free_and_in_shop:
         return Action.REFUND
     return Action.TAKE_BACK if order.fulfilment_status.is_dispatched else Action.CANCEL

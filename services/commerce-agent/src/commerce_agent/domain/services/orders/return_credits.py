@@ -53,7 +53,7 @@ def drop_credits(order: Order, returns: Collection[Return]) -> None:
 
 
 def renew_credits(order: Order, returns: Collection[Return], *, at: datetime) -> None:
-    """Book the provisional credits anew. An exchange has none: its debt passes to a replacement."""
+    """Book the provisional credits again. An exchange has none: its replacement takes the debt."""
     drop_credits(order, returns)
     for each in returns:
         if each.status is ReturnStatus.RECEIVED and not each.is_exchange:

@@ -1,4 +1,4 @@
-"""What a return waits for, and the actions that a member may take on it."""
+"""A return's next step, and the actions that a member may take on it."""
 
 from dataclasses import dataclass
 from enum import StrEnum
@@ -22,7 +22,7 @@ class ReturnAction(StrEnum):
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReturnProgress:
     awaited: ReturnAction | None
-    """The next step, whoever may take it. ``None`` once the return has ended."""
+    """The next step, regardless of rights. ``None`` once the return has ended."""
     actions: tuple[ReturnAction, ...]
     is_completed: bool
 

@@ -31,7 +31,7 @@ class SalePrice:
 
 
 class Priced:
-    """What a variant costs now, for the entity and its read model alike."""
+    """A variant's current price, for the entity and its read model alike."""
 
     __slots__ = ()
 

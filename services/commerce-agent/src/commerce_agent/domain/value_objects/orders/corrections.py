@@ -64,7 +64,7 @@ class CorrectionRequest:
     def merged_with(self, later: "CorrectionRequest") -> "CorrectionRequest":
         """Add a later request. It wins where both name the same value, line or added variant.
 
-        A later change withdraws a wish to cancel.
+        A later change withdraws a request to cancel.
         """
         values = {each.name: getattr(later, each.name) for each in fields(later)}
         items = {each.line_id or ("add", each.variant_id): each for each in self.items}

@@ -4,7 +4,7 @@ from enum import Flag, StrEnum, auto
 
 
 class Stage(StrEnum):
-    """Where an order stands, by its status, its goods and its money together."""
+    """An order's progress, from its status, its goods and its money together."""
 
     BASKET = "basket"
     AWAITING_PAYMENT = "awaiting_payment"
@@ -68,7 +68,7 @@ class Action(StrEnum):
 
 
 class Rights(Flag):
-    """What somebody is allowed to do to orders in general."""
+    """A caller's rights on orders."""
 
     NONE = 0
     WRITE = auto()

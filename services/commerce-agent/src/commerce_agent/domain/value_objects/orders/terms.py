@@ -14,7 +14,7 @@ from commerce_agent.domain.value_objects.pricing import StaffShippingFee
 
 @dataclass(frozen=True, slots=True)
 class UnitDiscount:
-    """What one of an order's discounts takes off the unit that replaces one of its own."""
+    """One of an order's discounts, as it applies to a replacing unit."""
 
     rate: Fraction
     most: Fraction | None = None
@@ -65,7 +65,7 @@ def kept_amounts(kept: Sequence[KeptDiscount], lines: Sequence[OrderLine]) -> li
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ParcelFee:
-    """How a parcel to one address and of one weight was charged."""
+    """The fee that a parcel had for one address and weight."""
 
     amount: int | None
     label: str = ""

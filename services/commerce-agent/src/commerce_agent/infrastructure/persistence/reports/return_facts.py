@@ -1,4 +1,4 @@
-"""What came back from a sale, and the figures of returns.
+"""The refunded and returned parts of a sale, and the figures of returns.
 
 A refund, an exchange and a credit are entries in ``orders.refunds``. Only a refund pays money out.
 The other two lower the bill: a replacement has a bill of its own, and a credit was never paid.
