@@ -125,6 +125,7 @@ class Sales:
                 payment.ask_refund(amount, actor=STAFF, reason="Kurir tidak tersedia", by_hand=True)
                 payment.refund(amount, by_hand=True, at=at)
                 self._post(payment, at)
+                order.withdraw(amount)
                 order.refund(at=at)
 
     async def _confirm(self, order: Order, *, stays_open: bool, at: datetime) -> None:
@@ -151,6 +152,7 @@ class Sales:
         self._payments.add(payment)
         self.events += await self._payments.flush()  # the evidence refers to the payment's row
         await self._receive(payment, order.total, applied=True)
+        order.receive(order.total.amount, at=at)
         order.pay(at=at)
         return payment
 
