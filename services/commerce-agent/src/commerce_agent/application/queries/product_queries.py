@@ -6,9 +6,10 @@ from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.value_objects.catalogue.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.axes import Axis, image_of
 from commerce_agent.domain.value_objects.catalogue.options import OptionGroup
 from commerce_agent.domain.value_objects.catalogue.prices import Priced, QuantityPrice, SalePrice
+from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.ids import TenantId
@@ -65,6 +66,15 @@ class ProductRow:
     axes: tuple[Axis, ...] = ()
     lead_days: int = 0
     min_quantity: int = 1
+
+    def shown_in(self, *paths: str) -> ShownProduct:
+        """Name the variants that these photos of the product stand for."""
+        own = [each for each in self.variants if image_of(self.axes, each.attributes) in paths]
+        values = (
+            value for axis in self.axes for value, path in axis.images.items() if path in paths
+        )
+        name = f"{self.name} ({' / '.join(values)})" if own else self.name
+        return ShownProduct(self.id, name, tuple(each.id for each in own))
 
 
 def for_sale(products: Iterable[ProductRow]) -> list[ProductRow]:
