@@ -1,12 +1,13 @@
-"""One QR code in every image mode and depth, and the rule by which Meta accepts an image."""
+"""Generated images: QR codes in every mode and depth, product photos and screenshots of them."""
 
 import struct
 import zlib
 from contextlib import suppress
 from io import BytesIO
+from random import Random
 
 import segno
-from PIL import Image
+from PIL import Image, ImageDraw
 
 MODULES = [bool(dark) for row in segno.make_qr("TOKO-KAOS").matrix_iter(border=4) for dark in row]
 _SIDE = round(len(MODULES) ** 0.5)
@@ -73,3 +74,48 @@ def is_8_bit_rgb(data):
     with suppress(OSError), Image.open(BytesIO(data)) as image:
         return (image.format, image.mode) == ("JPEG", "RGB")
     return False
+
+
+def jpeg_of(image, quality=85):
+    file = BytesIO()
+    image.convert("RGB").save(file, "JPEG", quality=quality)
+    return file.getvalue()
+
+
+def product_photo(seed, colour=(170, 60, 70), *, backdrop=None):
+    """Draw a patterned dress as a JPEG. The same ``seed`` in another ``colour`` is a variant.
+
+    Photos with the same ``backdrop``, which is a seed too, differ only in the dress.
+    """
+    photo = _pattern(f"backdrop {seed if backdrop is None else backdrop}", (205, 200, 190))
+    outline = Image.new("1", photo.size)
+    corners = [(220, 120), (380, 120), (480, 260), (400, 300), (490, 700), (110, 700), (200, 300)]
+    ImageDraw.Draw(outline).polygon([*corners, (120, 260)], fill=1)
+    photo.paste(_pattern(f"dress {seed}", colour), mask=outline)
+    return jpeg_of(photo)
+
+
+def screenshot_of(*photos, caption="Ready stock, order via WA ya kak"):
+    """Show photos side by side in a phone app's frame, as a compressed JPEG."""
+    screen = Image.new("RGB", (720, 1560), "white")
+    draw = ImageDraw.Draw(screen)
+    draw.text((24, 12), "09:41        4G  87%", "black", font_size=26)
+    draw.text((24, 120), "toko.kita  -  Follow", "black", font_size=32)
+    for place, data in enumerate(photos):
+        width = screen.width // len(photos)
+        with Image.open(BytesIO(data)) as photo:
+            shown = photo.resize((width, photo.height * width // photo.width))
+        screen.paste(shown.crop((0, 30, width, shown.height - 30)), (place * width, 200))
+    for line in range(4 if photos else 24):
+        draw.text((24, 1400 - 50 * line), f"{caption} {line * 7919}", "black", font_size=28)
+    return jpeg_of(screen, 60)
+
+
+def _pattern(seed, colour):
+    rng, image = Random(seed), Image.new("RGB", (600, 800), colour)
+    draw = ImageDraw.Draw(image)
+    for _ in range(500):
+        x, y, shade = rng.randrange(600), rng.randrange(800), rng.randint(-70, 70)
+        corners = [(x + rng.randint(-45, 45), y + rng.randint(-45, 45)) for _ in range(3)]
+        draw.polygon(corners, fill=tuple(max(0, min(255, level + shade)) for level in colour))
+    return image

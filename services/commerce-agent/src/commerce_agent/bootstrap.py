@@ -68,7 +68,11 @@ from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.services.turns.turn_service import TurnService
 from commerce_agent.application.services.webhooks import CallbackService, CallLimiter
 from commerce_agent.application.services.whatsapp_templates import WhatsAppTemplateService
-from commerce_agent.application.tasks import NUMBER_CHECK_TASK, TEMPLATE_SYNC_TASK
+from commerce_agent.application.tasks import (
+    INDEX_IMAGES_TASK,
+    NUMBER_CHECK_TASK,
+    TEMPLATE_SYNC_TASK,
+)
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.turn_rules import BufferRule
 from commerce_agent.infrastructure.alerts.sender import AlertSender
@@ -78,6 +82,7 @@ from commerce_agent.infrastructure.custom_tools import HttpToolEndpoints
 from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
+from commerce_agent.infrastructure.images.matcher import OrbImageMatcher
 from commerce_agent.infrastructure.map_links import HttpMapLinkResolver
 from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
 from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
@@ -261,6 +266,7 @@ def assemble(
         public_url=settings.http.browser_url,
     )
     media = open_media(settings.http.media_dir, settings.bucket)
+    matcher = OrbImageMatcher(work.database, media)
     repair = HistoryBackfillService(uow=uow, servers=servers)
     rng = random.Random()
     checks = PaymentStatusSync(uow, gateways, StoredQrImages(media))
@@ -283,6 +289,7 @@ def assemble(
         routes=to_staff
         | broadcast_routes(BroadcastRunner(uow, rng), SqlUnitOfWork.joining)
         | shipment_routes(shipments, SqlUnitOfWork.joining)
+        | {INDEX_IMAGES_TASK: Route(handle=matcher.handle, is_background=True)}
         | {TEMPLATE_SYNC_TASK: Route(handle=templates.handle)}
         | {NUMBER_CHECK_TASK: Route(handle=NumberMonitor(uow, GraphCloudNumbers(graph)).handle)}
         | task_routes(

@@ -32,6 +32,7 @@ CHANNEL_SWEEP_INTERVAL: Final = timedelta(minutes=4)
 """Short enough that messages missed in an outage are found within five minutes of its end."""
 EVENT_SWEEP_INTERVAL: Final = timedelta(seconds=2)
 """Webhook endpoints and alerts receive new events within a few seconds."""
+IMAGE_SWEEP_INTERVAL: Final = timedelta(minutes=1)
 IMPORT_SWEEP_INTERVAL: Final = timedelta(hours=1)
 RETENTION_SWEEP_INTERVAL: Final = timedelta(hours=1)
 BUSY_REPORT_SWEEP_INTERVAL: Final = timedelta(seconds=15)
@@ -81,6 +82,7 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
         group.create_task(
             _repeat(sweeper.refresh_busy_reports, BUSY_REPORT_SWEEP_INTERVAL, stop, routine=True)
         )
+        group.create_task(_repeat(sweeper.index_images, IMAGE_SWEEP_INTERVAL, stop, routine=True))
         group.create_task(_repeat(sweeper.delete_old_imports, IMPORT_SWEEP_INTERVAL, stop))
         retention = SqlRetention(container.work.database, retention_days(settings.retention))
 

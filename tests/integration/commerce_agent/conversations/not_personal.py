@@ -61,6 +61,7 @@ COLUMNS = {
     " previous_webhook_secret_ciphertext state phone gap_repair business_account_id"
     " verify_token_ciphertext problem",
     "embeddings": "corpus model digest",
+    "image_features": "path keypoints thumbnail",
     "import_changes": "name before after",
     "knowledge_entries": "title text source error warnings",
     "knowledge_passages": "text",

@@ -23,6 +23,7 @@ NOT_AUDITED = {
     "audit_log", "alert_senders", "dead_letters", "domain_events", "early_events", "embeddings",
     "idempotency_keys", "inbox_events", "llm_usage", "queue_messages", "removed_job_usage",
     "report_changes", "report_facts", "report_totals", "webhook_attempts", "webhook_deliveries",
+    "image_features",
 }  # fmt: skip
 
 TRIGGERS = """

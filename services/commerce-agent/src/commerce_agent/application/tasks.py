@@ -283,6 +283,14 @@ def embed_task() -> Task:
     return Task(queue=Queue.CRM_TASKS, kind=EMBED_TASK, key="all", priority=-1)
 
 
+INDEX_IMAGES_TASK: Final = "catalogue.index_images"
+
+
+def index_images_task() -> Task:
+    """Build the task, one per shop, that keeps the features of its product photos current."""
+    return Task(queue=Queue.CRM_TASKS, kind=INDEX_IMAGES_TASK, key="all", priority=-1)
+
+
 TEMPLATE_SYNC_TASK: Final = "whatsapp_templates.sync"
 
 

@@ -17,6 +17,7 @@ from commerce_agent.application.tasks import (
     dispatch_alerts_task,
     due_follow_up_task,
     expiry_task,
+    index_images_task,
     number_check_task,
     reconcile_task,
     repair_task,
@@ -203,6 +204,15 @@ _ENDPOINTS_WITH_EVENTS = _sweep(
     ORDER BY p.tenant_id, p.id LIMIT :most
     """
 )
+_SHOPS_WITH_CHANGED_PHOTOS = _sweep(
+    """
+    SELECT DISTINCT tenant_id
+    FROM (SELECT tenant_id, jsonb_array_elements_text(images) AS path FROM products WHERE active) p
+    FULL JOIN image_features f USING (tenant_id, path)
+    WHERE p.path IS NULL OR f.path IS NULL OR f.retry_at < platform_now()
+    EXCEPT SELECT tenant_id FROM {tasks} q WHERE q.kind = 'catalogue.index_images'
+    """
+)
 # Retried at once after a dead letter, because an alert is dropped after an hour.
 _ALERT_SENDERS_WITH_EVENTS = text(
     f"""
@@ -324,6 +334,12 @@ class SqlSweeper:
         """Enqueue a check of every Cloud API number's health and messaging limit."""
         rows = await self._find(_CHANNELS_WITH_TEMPLATES)
         await self._enqueue_all([(row.tenant_id, number_check_task(row.id)) for row in rows])
+        return len(rows)
+
+    async def index_images(self) -> int:
+        """Enqueue an update of the image features of every shop whose photos have changed."""
+        rows = await self._find(_SHOPS_WITH_CHANGED_PHOTOS)
+        await self._enqueue_all([(row.tenant_id, index_images_task()) for row in rows])
         return len(rows)
 
     async def tell_of_news(self) -> int:

@@ -366,6 +366,18 @@ products = Table(
 )
 """``search`` has no index, because under row-level security ``@@`` cannot use one."""
 
+image_features = Table(
+    "image_features",
+    metadata,
+    tenant_id(),
+    Column("path", Text, nullable=False),
+    Column("keypoints", LargeBinary, nullable=False),
+    Column("thumbnail", LargeBinary, nullable=False),
+    timestamp_column("retry_at"),
+    PrimaryKeyConstraint("tenant_id", "path"),
+    belongs_to("tenants"),
+)
+
 variants = Table(
     "variants",
     metadata,

@@ -1,0 +1,1 @@
+"""Recognition of the catalogue's photos in customers' images."""
