@@ -16,6 +16,8 @@ scripted, and otherwise an empty verdict or "unsure".
 
 import asyncio
 import json
+import re
+from base64 import b64decode
 from collections import deque
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import suppress
@@ -63,6 +65,13 @@ class CallTools(Step):
         object.__setattr__(self, "calls", calls)
         object.__setattr__(self, "text", text)
         object.__setattr__(self, "delay", delay)
+
+
+@dataclass(frozen=True)
+class Blocked(Step):
+    """The provider's filter stops the answer after ``text``. `Gemini` has its own shape for it."""
+
+    text: str = ""
 
 
 @dataclass(frozen=True)
@@ -151,6 +160,12 @@ class LlmRequest:
             elif message.get("role") == "user":
                 results += [block["content"] for block in content if "tool_use_id" in block]
         return results
+
+    @property
+    def images(self) -> list[bytes]:
+        """The inline images, in any API's format."""
+        found = re.findall(r'(?:;base64,|"data": ")([\w+/=]+)"', json.dumps(self.messages))
+        return [b64decode(each) for each in found]
 
     @property
     def answer_schema(self) -> Json | None:
@@ -325,6 +340,8 @@ class FakeLlm:
                 return False
             case Drip(text=text, seconds=seconds):
                 return await self._drip(writer, request, text, seconds)
+            case Blocked(text=text):
+                step = Say(text, finish="content_filter")
         whole = _body(request, step)
         self.service.complete(request, whole)
         if request.stream:
@@ -478,8 +495,8 @@ async def _events(request: LlmRequest, whole: Json) -> AsyncIterator[bytes]:
 
 def _openai_events(request: LlmRequest, whole: Json) -> list[bytes]:
     choice = whole["choices"][0]
-    message = choice["message"]
-    deltas: list[Json] = [{"role": "assistant", "content": ""}]
+    message = choice.get("message", {"content": None})
+    deltas: list[Json] = [{"role": "assistant", "content": ""}] if "message" in choice else []
     if message.get("reasoning_content"):
         deltas.append({"reasoning_content": message["reasoning_content"]})
     deltas += [{"content": piece} for piece in _pieces(message["content"] or "")]

@@ -200,9 +200,24 @@ class ChatOnly(Service):
 
 
 class Gemini(ChatOnly):
-    """Gemini 3: the first call of each answer has a signature, which must come back."""
+    """Gemini 3: the first call of each answer has a signature, which must come back.
+
+    A blocked answer is a 200 whose finish reason has a suffix. Without text it has no message.
+    """
 
     prefix = "/v1beta/openai"
+
+    def complete(self, request, response):
+        super().complete(request, response)
+        [choice] = response["choices"]
+        if choice["finish_reason"] != "content_filter":
+            return
+        if choice["message"]["content"]:
+            choice["finish_reason"] = "content_filter: RECITATION"
+        else:
+            response["choices"] = [
+                {"index": 0, "finish_reason": "content_filter: PROHIBITED_CONTENT"}
+            ]
 
     def check(self, request):
         for message, signature in self._answers(request):

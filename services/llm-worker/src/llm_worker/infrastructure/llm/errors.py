@@ -238,7 +238,8 @@ _CONTEXT = _any_of(
 _OVER_RATE_LIMIT = _any_of(r"request too large")
 """One request is larger than the account's tokens per minute (OpenAI, Groq): no wait helps."""
 _REFUSED = _any_of(
-    r"content[_ ](filter|policy|management)|safety system|requires moderation|was flagged",
+    r"content[_ ](filter(?!_error)|policy|management)|safety system|requires moderation",
+    r"was flagged|data_inspection_failed|blocked\b.{0,40}\b(safety|recitation|blocklist|spii)",
     r"content exists risk|prohibited_content|refus\w+ to (answer|respond|generate)",
 )
 _MALFORMED = _any_of(
@@ -329,6 +330,8 @@ def _classify(response: ErrorResponse) -> DomainError:
     status = response.status
     if _MALFORMED.search(response.text):
         return MalformedToolCall()
+    if status not in (401, 402, 429) and _REFUSED.search(response.text):  # a gateway may say 502
+        return ModelRefused()
     if status is None or status < 300:
         return _without_status(response)
     if status in (402, 429):
@@ -377,8 +380,6 @@ def _permanent_error(response: ErrorResponse) -> DomainError | None:
     status, text = response.status, response.text
     if status == 401 or _BAD_KEY.search(text):  # not quoted: such a message repeats the key
         return ModelKeyInvalid("The provider does not accept the API key. Set a valid key.")
-    if _REFUSED.search(text):
-        return ModelRefused()
     if _OVER_RATE_LIMIT.search(text):
         return _too_large(response)
     if status == 413 or _CONTEXT.search(text):

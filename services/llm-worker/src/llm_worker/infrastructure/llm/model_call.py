@@ -47,6 +47,7 @@ from llm_worker.infrastructure.llm.response_validator import (
     AnswerTooLarge,
     InvalidResponse,
     ResponseQuality,
+    is_refusal,
     validate_response,
 )
 from llm_worker.infrastructure.llm.telemetry import meters_of, trace_model_call
@@ -65,7 +66,6 @@ log = structlog.get_logger()
 
 _MIN_CONCLUSIVE_SECONDS = 10
 """A timeout counts against the provider only if the call had this long, or its full timeout."""
-_REFUSALS = frozenset({"content_filter", "refusal", "safety"})
 
 
 @record
@@ -305,7 +305,7 @@ class _Run:
             message = await with_timeout(request, limit, f"The model {config.name}")
             usage = usage_of(message, self._messages)  # a refusal is billed too
             cost = _cost_of(config, usage, started_at)
-            if _finish_reason(message) in _REFUSALS or message.additional_kwargs.get("refusal"):
+            if is_refusal(_finish_reason(message)) or message.additional_kwargs.get("refusal"):
                 raise ModelRefused()
             outcome = "ok"
         except Exception as exc:

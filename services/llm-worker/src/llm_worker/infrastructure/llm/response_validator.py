@@ -74,8 +74,8 @@ _ERROR = re.compile(
 
 
 _CUT_OFF = frozenset({"length", "max_tokens", "model_context_window_exceeded"})
-_REFUSED = frozenset({"content_filter", "refusal", "safety"})
-"""Providers' finish reasons."""
+_REFUSED = re.compile(r"content_filter|refusal|(image_)?(safety|prohibit|recit)|blocklist|spii")
+"""Beginnings of finish reasons. Gemini sends ``content_filter: SPII``, and gateways ``SPII``."""
 
 _MAX_REFUSAL_LENGTH = 240
 """In characters. A longer refusal usually offers an alternative and counts as a reply."""
@@ -96,6 +96,11 @@ _REFUSAL = re.compile(
 )
 
 
+def is_refusal(finish_reason: object) -> bool:
+    """Return whether a provider's finish reason says that it blocked the prompt or the output."""
+    return isinstance(finish_reason, str) and _REFUSED.match(finish_reason.lower()) is not None
+
+
 def validate_response(
     response: str | None,
     min_length: int = 1,
@@ -109,7 +114,7 @@ def validate_response(
     ``ended`` is the provider's finish reason. ``min_length`` defaults to 1 because short replies
     ("4", "Ya.") are often correct.
     """
-    if ended in _REFUSED:
+    if is_refusal(ended):
         return ValidationResult(ResponseQuality.REFUSAL, "the provider held the answer back")
     if not response:
         return ValidationResult(ResponseQuality.EMPTY, "the model said nothing")

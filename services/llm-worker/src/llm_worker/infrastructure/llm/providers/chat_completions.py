@@ -23,6 +23,7 @@ from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_resp
 from llm_worker.infrastructure.llm.provider_data import Replayed
 from llm_worker.infrastructure.llm.providers.chat_model import Json, Request, present, sdk_arguments
 from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks
+from llm_worker.infrastructure.llm.response_validator import is_refusal
 
 _STANDARD_IN_MESSAGE = frozenset(
     {"role", "content", "name", "refusal", "tool_calls", "function_call", "annotations", "audio"}
@@ -62,8 +63,8 @@ class ChatCompletions:
         # raw: servers send values that the SDK's types do not allow
         response = await self._completions.with_raw_response.create(**sdk_arguments(body))
         payload = json.loads(response.content)
-        choice = _first_choice(payload)
-        sent = choice["message"]
+        choice, reason = _first_choice(payload), _finish_reason(payload)
+        sent = choice.get("message") or {}
         calls = list(_calls(sent))
         valid, invalid = default_tool_parser(calls)
         message = AIMessage(
@@ -71,10 +72,7 @@ class ChatCompletions:
             tool_calls=valid,
             invalid_tool_calls=invalid,
             usage_metadata=_usage(payload.get("usage")),
-            response_metadata=present(
-                model_name=payload.get("model"),
-                finish_reason="refusal" if sent.get("refusal") else choice.get("finish_reason"),
-            ),
+            response_metadata=present(model_name=payload.get("model"), finish_reason=reason),
         )
         of_calls = {
             call["id"]: extra for call in calls if (extra := _extra(call, _STANDARD_IN_CALL))
@@ -83,22 +81,23 @@ class ChatCompletions:
         return message, present(message=of_message or None, calls=of_calls or None)
 
     async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
-        usage, finish_reason, is_refusal, has_started = None, None, False, False
+        usage, reason, has_started = None, None, False
         async with await self._completions.create(**sdk_arguments(body), stream=True) as events:
             async for event in events:
                 sent: Json = event.to_dict(warnings=False)
                 has_started = True
                 usage = sent.get("usage") or usage  # some servers send running totals
+                reason = reason if is_refusal(reason) else _finish_reason(sent) or reason
                 for choice in (sent.get("choices") or ())[:1]:
+                    if choice.get("error"):
+                        raise error_in_response(choice["error"])
                     delta = choice.get("delta") or {}
-                    finish_reason = choice.get("finish_reason") or finish_reason
-                    is_refusal = is_refusal or bool(delta.get("refusal"))
                     call_chunks = [_call_chunk(call) for call in delta.get("tool_calls") or ()]
                     yield AIMessageChunk(
                         content=delta.get("content") or "", tool_call_chunks=call_chunks
                     )
         if has_started:
-            metadata = {"finish_reason": "refusal" if is_refusal else finish_reason}
+            metadata = {"finish_reason": reason}
             yield AIMessageChunk(
                 content="", usage_metadata=_usage(usage), response_metadata=metadata
             )
@@ -133,16 +132,26 @@ def _write_message(replayed: Replayed, quirks: Quirks) -> Json:
 
 
 def _first_choice(payload: Json) -> Json:
-    if payload.get("error"):
-        raise error_in_response(payload["error"])
-    if not payload.get("choices"):
-        raise ModelUnavailable("The model's provider answered without choices")
-    choice: Json = payload["choices"][0]
-    if choice.get("error"):  # OpenRouter, when the provider behind it fails
-        raise error_in_response(choice["error"])
-    if not isinstance(choice.get("message"), dict):
+    """Return the choice, or an empty one. Gemini omits it or its message when it blocks."""
+    choice: Json = (payload.get("choices") or [{}])[0]
+    # OpenRouter puts the error into the choice when the provider behind it fails
+    if error := payload.get("error") or choice.get("error"):
+        raise error_in_response(error)
+    was_read = (payload.get("usage") or {}).get("prompt_tokens")
+    if not (choice.get("message") or was_read) and _finish_reason(payload) in (None, "error"):
         raise ModelUnavailable("The model's provider answered without a message")
     return choice
+
+
+def _finish_reason(payload: Json) -> str | None:
+    """Return the finish reason of a response or a chunk; ``refusal`` for other signs of a block."""
+    choice: Json = (payload.get("choices") or [{}])[0]
+    is_blocked = (
+        (choice.get("message") or choice.get("delta") or {}).get("refusal")
+        or is_refusal(choice.get("native_finish_reason"))  # OpenRouter
+        or (payload.get("promptFeedback") or {}).get("blockReason")  # Gemini
+    )
+    return "refusal" if is_blocked else choice.get("finish_reason")
 
 
 def _calls(message: Json) -> Iterator[Json]:
