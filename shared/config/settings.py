@@ -351,7 +351,7 @@ class EmbeddingSettings(Group):
 
 class TranscriptionSettings(Group):
     transcription_model: str = ""
-    """Empty means that customers who send a voice note are asked to type."""
+    """Empty means that each shop's own provider transcribes, if it takes audio."""
     transcription_base_url: ServerAddress = None
     transcription_api_key: Secret = None
     transcription_language: str = Field(default="", pattern="^([a-z]{2})?$")

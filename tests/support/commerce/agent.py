@@ -67,11 +67,12 @@ def open_shop(
         *,
         media_dir: Path | None = None,
         resources: Mapping[str, Any] | None = None,
+        allow_hosts: tuple[str, ...] = (),
         **tenant: Any,
     ) -> AsyncIterator[ChatEnv]:
         settings = PlatformSettings(
             database=test_database.settings,
-            security=SecuritySettings(master_key=rows.MASTER_KEY),
+            security=SecuritySettings(master_key=rows.MASTER_KEY, outbound_allow_hosts=allow_hosts),
             conversation=chat_settings(),
             http=HttpSettings(media_dir=media_dir),
         )

@@ -55,7 +55,9 @@ def open_chat(open_shop, server, tmp_path):
         customer = Customer()
         async with open_transcriber(server.settings(**settings)) as transcriber:
             resources = {"files": customer, "transcriber": transcriber}
-            async with open_shop(media_dir=tmp_path, resources=resources) as customer.chat_env:
+            async with open_shop(
+                media_dir=tmp_path, resources=resources, allow_hosts=(server.host,)
+            ) as customer.chat_env:
                 yield customer
 
     return opened

@@ -1,12 +1,14 @@
-"""A fake of OpenAI's ``POST /v1/audio/transcriptions``, which refuses what the real one does."""
+"""Fakes of ``audio/transcriptions`` and Gemini's ``generateContent``, with their refusals."""
 
 import asyncio
+from base64 import b64decode
 
 from aiohttp import web
 
 from shared.config.settings import TranscriptionSettings
 
 FORMATS = ("flac", "m4a", "mp3", "mp4", "mpeg", "mpga", "oga", "ogg", "wav", "webm")
+_GEMINI_FORMATS = ("wav", "mp3", "aiff", "aac", "ogg", "flac")
 MODEL, KEY = "gpt-transcribe", "sk-voice"
 _OGG_OPUS = b"OggS\0\x02OpusHead"
 
@@ -21,13 +23,17 @@ class FakeTranscription:
 
     def __init__(self):
         self.host, self.forms, self.status, self.delay = "", [], 200, 0
+        self.prefix, self.model, self.usage = "/v1", MODEL, {"type": "duration", "seconds": 20}
+        self.is_blocking = False
 
     def settings(self, **changes):
         values = {"model": MODEL, "base_url": f"http://{self.host}/v1", "api_key": KEY} | changes
         return TranscriptionSettings(**{f"transcription_{k}": v for k, v in values.items()})
 
     async def handle(self, request):
-        if (request.method, request.path) != ("POST", "/v1/audio/transcriptions"):
+        if request.path == f"/v1beta/models/{self.model}:generateContent":
+            return await self._generate(request)
+        if (request.method, request.path) != ("POST", f"{self.prefix}/audio/transcriptions"):
             return _error(404, "Invalid URL")
         if request.headers.get("authorization") != f"Bearer {KEY}":
             return _error(401, "Incorrect API key provided")
@@ -40,7 +46,7 @@ class FakeTranscription:
             return _error(400, "file is a required property")
         with file.file:
             audio = file.file.read()
-        if form.get("model") != MODEL:
+        if form.get("model") != self.model:
             return _error(404, "The model does not exist")
         if form.get("response_format", "json") != "json":
             return _error(400, "response_format is not compatible with this model")
@@ -50,7 +56,25 @@ class FakeTranscription:
             return _error(400, f"Invalid file format. Supported formats: {list(FORMATS)}")
         if not audio.startswith(_OGG_OPUS):
             return _error(400, "Audio file might be corrupted or unsupported")
-        return web.json_response({"text": audio.removeprefix(_OGG_OPUS).decode()})
+        body = {"text": audio.removeprefix(_OGG_OPUS).decode()}
+        return web.json_response(body | ({"usage": self.usage} if self.usage else {}))
+
+    async def _generate(self, request):
+        if request.headers.get("x-goog-api-key") != KEY:
+            return _error(400, "API key not valid. Please pass a valid API key.")
+        [content] = (await request.json())["contents"]
+        self.forms.append(content)
+        [audio] = [part["inline_data"] for part in content["parts"] if "inline_data" in part]
+        if audio["mime_type"].removeprefix("audio/") not in _GEMINI_FORMATS:
+            return _error(400, f"Unsupported MIME type: {audio['mime_type']}")
+        if self.is_blocking:
+            body = {"promptFeedback": {"blockReason": "PROHIBITED_CONTENT"}}
+        else:
+            words = b64decode(audio["data"]).removeprefix(_OGG_OPUS).decode()
+            content = {"role": "model", "parts": [{"text": words}]}
+            body = {"candidates": [{"content": content, "finishReason": "STOP"}]}
+        usage = {"promptTokenCount": 600, "totalTokenCount": 600 if self.is_blocking else 640}
+        return web.json_response(body | {"usageMetadata": usage})
 
 
 def _error(status, message):

@@ -132,6 +132,8 @@ async def check_search(database_url: str, settings: EmbeddingSettings) -> Findin
 def check_transcription(settings: TranscriptionSettings, today: date) -> Iterator[Finding]:
     """Warn of a model that OpenAI retires. Other servers use the same names for their own."""
     model = settings.transcription_model
+    if not model:
+        yield ok("Voice notes", "are transcribed by each shop's own provider, if it takes audio")
     is_openai = urlsplit(settings.server or "").hostname == "api.openai.com"
     if is_openai and (end := retirement_date("openai", model)) is not None:
         yield note(

@@ -100,6 +100,7 @@ from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDeliveryRepository
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlEventFanOut
+from commerce_agent.infrastructure.shop_transcription import ShopTranscriber
 from commerce_agent.infrastructure.smtp import SmtpMailer
 from commerce_agent.infrastructure.transcription import open_transcriber
 from commerce_agent.infrastructure.waha import StoredChannelFiles, WahaChannelServers
@@ -302,7 +303,11 @@ def assemble(
                 transcribes=transcriber is not None,
             ),
             voice=VoiceNoteTranscription(
-                uow=uow, transcriber=transcriber, store=media, announcements=announcements
+                uow=uow,
+                transcriber=transcriber,
+                store=media,
+                announcements=announcements,
+                of_shop=partial(ShopTranscriber, work.database, keys, settings),
             ),
             turns=turns,
             turn_deadline=chat.turn_deadline_seconds,

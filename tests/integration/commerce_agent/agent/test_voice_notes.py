@@ -10,9 +10,14 @@ import pytest
 from commerce_agent.application.ports.inbound import TranscriberUnavailable
 from commerce_agent.application.services.inbound.voice_notes import MAX_AUDIO_BYTES
 from commerce_agent.domain.services.customer_texts.system import please_type_line
+from llm_worker.infrastructure.persistence.llm_config_repository import SqlLLMConfigRepository
+from shared.persistence.unit_of_work import Transaction
+from shared.security.crypto import KeyRing
+from tests.support import rows
 from tests.support.commerce.voice_notes import open_chat as open_chat
 from tests.support.commerce.voice_notes import server as server
-from tests.support.fakes.fake_transcription import voice_note
+from tests.support.fakes.fake_transcription import KEY, voice_note
+from tests.support.fakes.model_services import config_at
 
 PLEASE_TYPE = please_type_line("id")
 
@@ -100,3 +105,74 @@ async def test_without_a_transcriber_the_turn_does_not_wait(open_chat):
         await customer.chat_env.hears("ada kopi susu?")
         assert await customer.run("conversation.turn") == "done"
         assert "Kopi Susu" in "\n".join(await customer.chat_env.bubbles())
+
+
+async def connect(customer, service, url):
+    """Give the shop a model of its own."""
+    env = customer.chat_env
+    config = replace(config_at(service, url, api_key=KEY), tenant_id=env.tenant)
+    wrapped = await env.db.fetchval("SELECT wrapped_key FROM tenants WHERE id = $1", env.tenant)
+    cipher = KeyRing(rows.MASTER_KEY).tenant(env.tenant, wrapped)
+    async with Transaction(env.work.database, env.tenant) as tx:
+        await SqlLLMConfigRepository(tx.connection, env.tenant, cipher).save(config)
+        await tx.commit()
+    await env.db.execute("UPDATE tenants SET llm_config_name = $1", service)
+
+
+async def transcribed(customer, words):
+    await customer.sends(voice_note(words))
+    for kind in ("message.file", "message.transcribe"):
+        assert await customer.run("conversation.turn") == "postponed"
+        assert await customer.run(kind) == "done"
+    return await customer.transcript()
+
+
+async def usage(customer):
+    found = await customer.chat_env.db.fetch("SELECT tokens, cost_nanos, calls FROM llm_usage")
+    return [tuple(row) for row in found]
+
+
+@pytest.mark.parametrize(
+    ("service", "prefix", "model", "used"),
+    [
+        ("openai", "/v1", "gpt-transcribe", (640, 1_500_000, 1)),
+        ("groq", "/openai/v1", "whisper-large-v3", (32, 30_833, 1)),
+        ("openrouter", "/api/v1", "openai/whisper-large-v3", (640, 616_667, 1)),
+        ("gemini", "/v1beta/openai", "gemini-3.5-flash-lite", (640, 280_000, 1)),
+    ],
+)
+async def test_the_shops_own_provider_transcribes_at_the_shops_cost(
+    open_chat, server, service, prefix, model, used
+):
+    server.prefix, server.model = prefix, model
+    if service == "groq":  # it reports no duration, so the 2,000 bytes count as a second
+        server.usage = None
+    async with open_chat(model="") as customer:
+        await connect(customer, service, f"http://{server.host}{prefix}")
+        assert await transcribed(customer, "ada kopi?".ljust(1986)) == {"text": "ada kopi?"}
+        assert await usage(customer) == [used]
+
+
+async def test_a_blocked_voice_note_has_no_transcript(open_chat, server):
+    server.model, server.is_blocking = "gemini-3.5-flash-lite", True
+    async with open_chat(model="") as customer:
+        await connect(customer, "gemini", f"http://{server.host}/v1beta/openai")
+        assert await transcribed(customer, "halo") == {"problem": "transcription_refused"}
+        assert await usage(customer) == [(600, 180_000, 1)]
+
+
+async def test_a_spent_budget_pays_for_no_transcript(open_chat, server):
+    async with open_chat(model="") as customer:
+        await connect(customer, "openai", f"http://{server.host}/v1")
+        await customer.chat_env.db.execute(
+            "INSERT INTO llm_budgets (tenant_id, tokens_per_day) SELECT id, 0 FROM tenants"
+        )
+        assert await transcribed(customer, "halo") == {"problem": "transcription_refused"}
+        assert server.forms == []
+
+
+async def test_the_operators_transcription_model_comes_first(open_chat, server):
+    async with open_chat() as customer:
+        await connect(customer, "groq", f"http://{server.host}/openai/v1")
+        assert await transcribed(customer, "halo") == {"text": "halo"}
+        assert await usage(customer) == []

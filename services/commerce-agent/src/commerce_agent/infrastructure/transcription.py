@@ -6,10 +6,10 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import aclosing, asynccontextmanager
 from functools import cached_property
 from io import BytesIO
-from typing import Any, Final
+from typing import Any, Final, TypeVar
 
 import httpx2
-from pydantic import BaseModel, ValidationError
+from pydantic import AliasPath, BaseModel, Field, ValidationError
 
 from commerce_agent.application.ports.inbound import (
     TRANSCRIPTION_TIMEOUT,
@@ -17,13 +17,17 @@ from commerce_agent.application.ports.inbound import (
     TranscriberUnavailable,
     TranscriptionRefused,
 )
+from llm_worker.infrastructure.llm.providers.bounded_transport import MAX_DOCUMENT_BYTES
 from shared.config.settings import TranscriptionSettings
 from shared.security.addresses import AddressRefused
 from shared.security.outbound import open_client
 
+_Parsed = TypeVar("_Parsed", bound=BaseModel)
 
-class _Response(BaseModel):
+
+class TranscriptionResponse(BaseModel):
     text: str
+    seconds: float = Field(0, validation_alias=AliasPath("usage", "seconds"), ge=0, le=1e6)
 
 
 class HttpTranscriber:
@@ -36,23 +40,34 @@ class HttpTranscriber:
             self._fields["language"] = language
 
     async def transcribe(self, audio: bytes, *, filename: str, mimetype: str) -> str:
-        try:
-            response = await self._client.post(
-                "audio/transcriptions",
-                data=self._fields,
-                files={"file": (filename, audio, mimetype)},
-            )
-        except (httpx2.HTTPError, AddressRefused) as error:
-            cause = f"the server is unreachable ({type(error).__name__})"
-            raise TranscriberUnavailable(cause) from error
-        if not response.is_success:
-            may_pass = response.is_server_error or response.status_code in (408, 429)
-            failure = TranscriberUnavailable if may_pass else TranscriptionRefused
-            raise failure(f"the server answered {response.status_code}")
-        try:
-            return _Response.model_validate_json(response.content).text
-        except ValidationError as error:
-            raise TranscriptionRefused("the response is not a transcription") from error
+        return (await self.send(filename, audio, mimetype)).text
+
+    async def send(self, filename: str, audio: bytes, mimetype: str) -> TranscriptionResponse:
+        form = {"data": self._fields, "files": {"file": (filename, audio, mimetype)}}
+        return await post_audio(self._client, "audio/transcriptions", TranscriptionResponse, **form)
+
+
+async def post_audio(
+    client: httpx2.AsyncClient, url: str, kind: type[_Parsed], **request: Any
+) -> _Parsed:
+    """Send audio and parse the response. Raises: as `Transcriber.transcribe`."""
+    body = b""
+    try:
+        async with client.stream("POST", url, **request) as response:
+            async for chunk in response.aiter_bytes():
+                if len(body := body + chunk) > MAX_DOCUMENT_BYTES:  # a shop chooses its server
+                    raise TranscriptionRefused("the response is too large")
+    except (httpx2.HTTPError, AddressRefused) as error:
+        cause = f"the server is unreachable ({type(error).__name__})"
+        raise TranscriberUnavailable(cause) from error
+    if not response.is_success:
+        may_pass = response.is_server_error or response.status_code in (408, 429)
+        failure = TranscriberUnavailable if may_pass else TranscriptionRefused
+        raise failure(f"the server answered {response.status_code}")
+    try:
+        return kind.model_validate_json(body)
+    except ValidationError as error:
+        raise TranscriptionRefused("the response is not a transcription") from error
 
 
 _SAMPLE_RATE: Final = 16_000

@@ -61,6 +61,14 @@ def prices_of(config: LLMConfig, prompt_tokens: int = 0, at: datetime | None = N
     )
 
 
+def audio_cost_nanos(model: str, seconds: float) -> int:
+    """Return the list price of transcribing with ``model``; 0 if it has none."""
+    vendor = "groq" if "whisper" in model else "openai"  # the list lacks OpenRouter's Whisper
+    listed = _find_model(vendor, model.rpartition("/")[2])
+    hourly = listed and getattr(listed.get_prices(utc_now()), "audio_hours", None)
+    return round(float(hourly or 0) * seconds / 3600 * 1e9)
+
+
 def is_deprecated(config: LLMConfig) -> bool:
     """Return whether the price list marks the model as deprecated."""
     model = _listed_model(config)

@@ -9,6 +9,7 @@ import os
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from functools import partial
 from hashlib import sha256
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, cast
@@ -87,7 +88,7 @@ class LLMFactory:
     ) -> None:
         self._settings = settings
         self._scripted = scripted
-        self._environment = environment
+        self._key = partial(resolve_key, settings=settings, environment=environment)
         self._loaded: set[str] = set()
         self._clients = ClientPool(transport)
         self._offline_model: BaseChatModel | None = None
@@ -206,26 +207,25 @@ class LLMFactory:
 
         return self._clients.get(config.provider, config.address, key, build)
 
-    def _key(self, config: LLMConfig) -> str:
-        """Look the key up now, so that a rotated one works with the next call."""
-        if config.api_key is not None:
-            return config.api_key.get_secret_value()
-        if config.api_key_env is None:
-            if config.provider.is_self_hosted and not (config.preset and config.needs_key):
-                return _NO_KEY
-            raise ModelKeyInvalid(f"The model {config.name} has no key")
-        config.check_key_variable(self._settings.llm_key_env_allow)
-        key = self._variable(config.api_key_env)
-        if not key:
-            raise ModelKeyInvalid(f"{config.api_key_env} is not set")
-        return key
 
-    def _variable(self, name: str) -> str | None:
-        own = {
-            "OPENAI_API_KEY": self._settings.openai_api_key,
-            "ANTHROPIC_API_KEY": self._settings.anthropic_api_key,
-        }.get(name)
-        return own.get_secret_value() if own is not None else self._environment.get(name)
+def resolve_key(
+    config: LLMConfig, settings: LlmSettings, environment: Mapping[str, str] = os.environ
+) -> str:
+    """Look the key up now, so that a rotated one works with the next call."""
+    if config.api_key is not None:
+        return config.api_key.get_secret_value()
+    if (name := config.api_key_env) is None:
+        if config.provider.is_self_hosted and not (config.preset and config.needs_key):
+            return _NO_KEY
+        raise ModelKeyInvalid(f"The model {config.name} has no key")
+    config.check_key_variable(settings.llm_key_env_allow)
+    own = {
+        "OPENAI_API_KEY": settings.openai_api_key,
+        "ANTHROPIC_API_KEY": settings.anthropic_api_key,
+    }.get(name)
+    if not (key := own.get_secret_value() if own is not None else environment.get(name)):
+        raise ModelKeyInvalid(f"{name} is not set")
+    return key
 
 
 def _module(provider: ProviderType) -> ProviderModule:

@@ -151,6 +151,10 @@ class TurnSnapshotReader(Protocol):
         """Read a snapshot with up to ``history`` past messages. Raises `ConversationNotFound`."""
         ...
 
+    async def accepts_audio(self, llm_config_name: str) -> bool:
+        """Return whether the provider of this model transcribes voice notes."""
+        ...
+
     async def accepts_images(self, llm_config_name: str) -> bool:
         """Check whether this model configuration accepts images."""
         ...

@@ -70,7 +70,7 @@ class AttachmentDownloader:
     store: MediaStore
     announcements: ChangeNotifier
     transcribes: bool = False
-    """Whether customers' voice notes are transcribed after their download."""
+    """Whether voice notes are transcribed even if the shop's model takes no audio."""
 
     async def handle(self, claim: Claim) -> None:
         """Download a message's attachment. A permanent failure is recorded on the message.
@@ -107,7 +107,9 @@ class AttachmentDownloader:
             if not await _record_download(uow, message_id, metadata):
                 if "path" in metadata:
                     await uow.tx.enqueue(removal_task(metadata["path"]))
-            elif self.transcribes and found.is_customer_voice_note and _has_sound(metadata):
+            elif (found.is_customer_voice_note and _has_sound(metadata)) and (
+                self.transcribes or await uow.turn_snapshots.accepts_audio(tenant.llm_config_name)
+            ):
                 await schedule_transcription(uow, message_id)
             uow.tx.finish_with_commit(claim)
             await uow.commit()

@@ -5,6 +5,7 @@ holds the ``text`` or a ``problem``.
 """
 
 import asyncio
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import PurePosixPath
@@ -26,6 +27,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.services.text.silence import is_silence
 from commerce_agent.domain.value_objects.ids import MessageId
+from shared.kernel.ids import TenantId
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
 from shared.messaging.port import Claim
@@ -47,6 +49,8 @@ class VoiceNoteTranscription:
     store: MediaStore
     announcements: ChangeNotifier
     timeout: timedelta = TRANSCRIPTION_TIMEOUT
+    of_shop: Callable[[TenantId], Transcriber] | None = None
+    """Used where the operator has set no ``transcriber``."""
 
     async def handle(self, claim: Claim) -> None:
         """Save a voice note's transcript, or the reason why it has none.
@@ -63,7 +67,7 @@ class VoiceNoteTranscription:
                 await uow.commit()
                 return
         try:
-            transcript = await self._transcribe(ShopMedia(self.store, claim.tenant_id), note)
+            transcript = await self._transcribe(claim.tenant_id, note)
         except (TranscriberUnavailable, TranscriptionRefused) as error:
             log.warning("transcription_failed", message_id=claim.key, cause=str(error))
             if isinstance(error, TranscriberUnavailable) and claim.age < _RETRY_WINDOW:
@@ -79,23 +83,22 @@ class VoiceNoteTranscription:
         """Mark the transcription as failed, so that the turn stops waiting. The caller commits."""
         await _save(uow, MessageId(UUID(claim.key)), {"problem": code})
 
-    async def _transcribe(self, files: ShopMedia, note: PendingVoiceNote) -> dict[str, str]:
-        if self.transcriber is None:
+    async def _transcribe(self, tenant_id: TenantId, note: PendingVoiceNote) -> dict[str, str]:
+        transcriber = self.transcriber or (self.of_shop and self.of_shop(tenant_id))
+        if transcriber is None:
             raise TranscriptionRefused("TRANSCRIPTION_MODEL is no longer set")
-        audio = await files.find(note.path)
+        audio = await ShopMedia(self.store, tenant_id).find(note.path)
         if audio is None:
             return {"problem": "file_gone"}
         if len(audio) > MAX_AUDIO_BYTES:
             return {"problem": "too_long"}
-        filename = f"voice{PurePosixPath(note.path).suffix}"  # servers tell the format by it
+        name = f"voice{PurePosixPath(note.path).suffix}"  # servers tell the format by it
         try:
             async with asyncio.timeout(self.timeout.total_seconds()):
-                transcription = await self.transcriber.transcribe(
-                    audio, filename=filename, mimetype=note.mimetype
-                )
+                words = await transcriber.transcribe(audio, filename=name, mimetype=note.mimetype)
         except TimeoutError as error:
             raise TranscriberUnavailable("the transcription timed out") from error
-        text = " ".join("".join(c if c.isprintable() else " " for c in transcription).split())
+        text = " ".join("".join(c if c.isprintable() else " " for c in words).split())
         text = text[:_MAX_TRANSCRIPT_LENGTH]
         if is_silence(text):
             return {"problem": "no_speech"}

@@ -154,7 +154,10 @@ class TurnContextLoader:
             raise Postpone(_RECHECK_DELAY)
         if _is_proof_pending(snapshot):
             raise Postpone(_RECHECK_DELAY)
-        if self.awaits_transcripts and _is_transcript_pending(conversation, snapshot):
+        if _is_transcript_pending(conversation, snapshot) and (
+            self.awaits_transcripts
+            or await uow.turn_snapshots.accepts_audio(snapshot.tenant.llm_config_name)
+        ):
             raise Postpone(_RECHECK_DELAY)
         handover = self.limits.hand_over_reason(conversation, snapshot)
         if handover is not None:

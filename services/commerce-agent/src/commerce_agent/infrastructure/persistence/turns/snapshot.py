@@ -35,6 +35,7 @@ from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BE
 from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant
 from commerce_agent.infrastructure.persistence.turns.background import BACKGROUND_SQL, to_background
 from commerce_agent.infrastructure.persistence.turns.journal_codec import handle_from_json
+from llm_worker.domain.services.model_capabilities import transcription_model
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL
 from shared.persistence.driver.prepared import Prepared, Record
 from shared.persistence.tables import ACTIVITY
@@ -185,9 +186,9 @@ _SNAPSHOT = Prepared(
     WHERE c.tenant_id = :tenant AND c.id = :conversation
     """  # noqa: S608 - constants
 )
-_SEES_IMAGES = text(
-    "SELECT sees_images FROM llm_configs WHERE name = :name AND active"
-    " ORDER BY tenant_id IS NULL, version DESC LIMIT 1"
+_MODEL = text(
+    "SELECT sees_images, provider, preset, base_url, model FROM llm_configs"
+    " WHERE name = :name AND active ORDER BY tenant_id IS NULL, version DESC LIMIT 1"
 )
 
 
@@ -242,7 +243,11 @@ class SqlTurnSnapshotReader(TenantStore):
         )
 
     async def accepts_images(self, llm_config_name: str) -> bool:
-        return bool(await self._connection.scalar(_SEES_IMAGES, {"name": llm_config_name}))
+        return bool(await self._connection.scalar(_MODEL, {"name": llm_config_name}))
+
+    async def accepts_audio(self, llm_config_name: str) -> bool:
+        row = (await self._connection.execute(_MODEL, {"name": llm_config_name})).first()
+        return bool(row and transcription_model(row.provider, row.preset, row.base_url, row.model))
 
 
 def _open_turn(row: Record) -> OpenTurn | None:
