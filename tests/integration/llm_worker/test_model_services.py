@@ -2,10 +2,12 @@
 
 import asyncio
 from datetime import timedelta
+from io import BytesIO
 from unittest.mock import AsyncMock
 
 import pytest
 from langchain_core.messages import HumanMessage
+from PIL import Image
 
 from llm_worker.infrastructure.llm.agent_nodes import Verdict
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
@@ -14,7 +16,7 @@ from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.probe import ModelProbe, NoToolCall, round_trip
 from llm_worker.infrastructure.llm.structured import OutputSchema
 from tests.support.fakes import fake_llm_services as services
-from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Say
 from tests.support.fakes.model_services import SERVICES, config_for, serving
 
 HOURS = CallTools(("get_opening_hours", {"day": "Monday"}))
@@ -74,6 +76,28 @@ async def test_the_model_test_reads_ollamas_context(caller, factory, monkeypatch
         outcome = await ModelProbe(None, None, caller, factory=factory)(config.tenant_id, "ollama")
 
     assert (outcome.ok, outcome.code) == (code is None, code)
+
+
+def names_the_colours(request):
+    if not request.images:
+        return uses_the_tool(request)
+    image = Image.open(BytesIO(request.images[0])).convert("RGB")
+    names = {(0, 160, 0): "Green", (255, 230, 0): "Yellow"}
+    return " and ".join(names[colour] for _, colour in image.getcolors())
+
+
+@pytest.mark.parametrize("name", ["openai", "claude", "gemini", "ollama"])
+@pytest.mark.parametrize("failure", [None, Fault(400), Fault(500), Say("Red and blue.")])
+async def test_the_model_test_tries_an_image_and_passes_without(caller, monkeypatch, name, failure):
+    async with serving(name) as llm:
+        llm.rule = lambda request: (request.images and failure) or names_the_colours(request)
+        config = config_for(name, llm, sees_images=False)
+        monkeypatch.setattr(ModelProbe, "_config", AsyncMock(return_value=config))
+
+        outcome = await ModelProbe(None, None, caller)(config.tenant_id, name)
+
+    assert (outcome.ok, outcome.sees_images) == (True, failure is None)
+    assert [len(request.images) for request in llm.requests] == [0, 0, 1]
 
 
 async def test_a_model_that_calls_no_tool_fails_the_model_test(caller, provider):

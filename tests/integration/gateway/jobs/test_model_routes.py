@@ -39,6 +39,22 @@ async def belongings(db: TestDatabase, shop: Shop) -> list[Any]:
 # models
 
 
+async def test_a_model_that_is_known_to_see_gets_images_unless_the_caller_said_no(
+    http: httpx2.AsyncClient, key: dict[str, str]
+) -> None:
+    for changes, expected in (
+        ({"model": "gemini-3.5-flash-lite"}, True),
+        ({"model": "gemini-3.5-flash-lite", "sees_images": False}, False),
+        ({"model": "gemini-3.5-flash-lite", "max_tokens": 99}, False),
+        ({"model": "gpt-5.4-mini"}, True),
+        ({"model": "qwen3:8b"}, False),
+        ({"sees_images": True}, True),
+        ({"sees_images": None}, True),
+    ):
+        saved = await http.put("/v1/llm-configs/kasir", json=MINE | changes, headers=key)
+        assert saved.json()["sees_images"] is expected, changes
+
+
 async def test_a_model_reads_as_it_was_written_but_for_its_key(
     http: httpx2.AsyncClient, key: dict[str, str], gateway_db: TestDatabase, shop: Shop
 ) -> None:
@@ -279,6 +295,7 @@ async def test_a_worker_tries_a_model_out(
         "milliseconds": 0,
         "tokens_in": 0,
         "tokens_out": 0,
+        "sees_images": None,
         "code": "model_key_invalid",
         "detail": "The key is refused.",
     }

@@ -3,13 +3,19 @@
 import re
 from functools import partial
 from types import SimpleNamespace
+from urllib.parse import unquote
 
 import pytest
+from playwright.async_api import expect
 
 from gateway.application.services.llm.configs import LLMConfigs
 from llm_worker.application.probe import ProbeOutcome
+from tests.support.browser import open_browser
+from tests.support.console import PHONE, page_problems
+from tests.support.gateway.app import a_key
 from tests.support.gateway.console import field_errors, text_of
 from tests.support.gateway.console import owner as owner
+from tests.support.gateway.served import served
 
 
 @pytest.fixture
@@ -41,25 +47,112 @@ async def test_one_key_connects_the_recommended_model(
     page = await ai.page()
     form = page.partition('id="recommended"')[2].partition("</form>")[0]
     assert re.findall(r'name="(\w+)"', form) == ["provider", "api_key"]
-    assert "About Rp16.000 for 100 chats" in page
+    assert "About Rp34.000 for 100 chats" in page
     assert "Used today: about Rp0." in page
     assert "Counted today" not in page
 
     provider = re.search(r'name="provider" value="(\w+)"', form)[1]
     headers = owner | {"hx-current-url": "https://toko.example/console/ai?from=setup"}
     connect = partial(http.post, "/console/ai/model", headers=headers)
-    answer = await connect(data={"provider": provider, "api_key": "AIza-key"})
+    answer = await connect(data={"provider": provider, "api_key": "sk-key"})
 
     assert answer.headers["hx-redirect"] == "/console/setup"
     query = "SELECT model, reasoning_effort FROM llm_configs WHERE tenant_id = $1 AND active"
-    assert tuple(*await gateway_db.fetch(query, shop.id)) == ("gemini-3.5-flash-lite", "low")
+    assert tuple(*await gateway_db.fetch(query, shop.id)) == ("gpt-5.4-mini", None)
+    assert "cannot hear voice notes" not in await ai.page()
 
-    await connect(data={"provider": "openai", "api_key": "sk-key"})
-    assert "About Rp34.000 for 100 chats" in await ai.page()
-    await connect(data={"provider": "openai", "model": "not-listed"})
+    assert "under 18" in await text_of(http, "/console/ai/model/fields?provider=gemini", owner)
+    await connect(data={"provider": "gemini", "api_key": "AIza-key"})
+    assert tuple(*await gateway_db.fetch(query, shop.id)) == ("gemini-3.5-flash-lite", "low")
+    page = await ai.page()
+    assert "About Rp16.000 for 100 chats" in page
+    assert page.count("A free key is for test chats only") == 1
+    await connect(data={"provider": "openai", "api_key": "sk-key", "model": "not-listed"})
     page = await ai.page()
     assert "for 100 chats" not in page
     assert 'id="advanced" open' in page
+
+
+@pytest.fixture
+def model(http, owner, gateway_db, shop, monkeypatch):
+    async def connect(name, *, reads):
+        async def passes(_self, _tenant, config):
+            return ProbeOutcome(config=config, ok=True, sees_images=reads)
+
+        monkeypatch.setattr(LLMConfigs, "test", passes)
+        form = {"provider": "anthropic", "api_key": "sk-key", "model": name}
+        response = await http.post("/console/ai/model", data=form, headers=owner)
+        return unquote(response.headers["x-done"])
+
+    query = (
+        "SELECT sees_images FROM llm_configs c JOIN tenants t ON t.llm_config_name = c.name"
+        " WHERE t.id = $1 AND c.active ORDER BY c.version DESC"
+    )
+    return SimpleNamespace(
+        connect=connect,
+        sees=partial(gateway_db.fetchval, query, shop.id),
+        switch=partial(http.post, "/console/ai/model/images", headers=owner),
+    )
+
+
+async def test_a_model_sees_if_its_name_or_its_test_shows_that_it_can(model):
+    for name, reads, sees in (
+        ("claude-haiku-4-5", False, True),
+        ("mine-1", True, True),
+        ("mine-2", False, False),
+    ):
+        message = await model.connect(name, reads=reads)
+        assert ("could not read the test photo" in message) is not reads
+        assert await model.sees() is sees
+
+
+async def test_the_switch_is_offered_and_a_new_key_keeps_its_position(ai, model):
+    await model.connect("claude-haiku-4-5", reads=True)
+    page = await ai.page()
+    assert re.search(r'name="sees_images"[^>]* checked', page)
+    assert "This model can read photos" not in page
+    assert "cannot hear voice notes" in page
+
+    await model.switch()
+    await model.connect("claude-haiku-4-5", reads=True)
+    assert await model.sees() is False
+    assert "This model can read photos" in await ai.page()
+
+    await model.switch(data={"sees_images": "true"})
+    assert await model.sees() is True
+
+
+@pytest.mark.browser
+async def test_one_tap_switches_images_on(model, owner, gateway_db, tmp_path):
+    await model.connect("claude-haiku-4-5", reads=True)
+    await model.switch()
+    async with open_browser() as browser, served(gateway_db, media_dir=tmp_path) as url:
+        context = await browser.new_context(viewport=PHONE, locale="en")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        await page.goto(f"{url}/console/ai")
+        assert await page_problems(page) == []
+
+        await page.get_by_label("The AI sees customers' photos").click()
+
+        await expect(page.get_by_text("This model can read photos")).to_have_count(0)
+    assert await model.sees() is True
+
+
+async def test_a_shop_cannot_switch_the_platforms_model(ai, model, gateway_db):
+    await gateway_db.execute("UPDATE tenants SET llm_config_name = 'default-fast'")
+    assert re.search(r'name="sees_images"[^>]* disabled', await ai.page())
+    assert (await model.switch()).status_code == 403
+    assert await model.sees() is True
+
+
+async def test_rest_connects_a_model_without_images_if_it_says_so(http, gateway_db, shop, model):
+    key = await a_key(gateway_db, shop)
+    await model.connect("mine", reads=True)
+    body = {"provider": "anthropic", "sees_images": False}
+    response = await http.put(f"/v1/crm/tenants/{shop.id}/ai/model", json=body, headers=key)
+    assert (response.json()["sees_images"], await model.sees()) == (True, False)
 
 
 async def test_the_budget_is_in_rupiah_and_does_not_drift(gateway_db, shop, ai):

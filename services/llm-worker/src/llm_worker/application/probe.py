@@ -18,13 +18,15 @@ class ProbeOutcome:
     tokens_out: int = 0
     code: str | None = None
     detail: str | None = None
+    sees_images: bool | None = None
+    """Whether the model read the test image; ``None`` if none was sent."""
 
     def body(self) -> dict[str, Any]:
         return asdict(self)
 
 
 class Probe(Protocol):
-    """Tests a tenant's model with a tool call and its result."""
+    """Tests a tenant's model with a tool call, its result and an image."""
 
     async def __call__(self, tenant_id: TenantId, config_name: str) -> ProbeOutcome:
         """Run the test. Model and configuration errors are returned in the outcome, not raised."""

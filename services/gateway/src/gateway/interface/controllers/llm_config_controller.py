@@ -114,10 +114,10 @@ async def list_llm_config_versions(
 
 @router.post("/{name}/test")
 async def test_llm_config(name: str, tenant: Tester, models: Service[LLMConfigs]) -> ProbeResponse:
-    """Test an LLM configuration with a tool call and its result.
+    """Test an LLM configuration with a tool call, its result and an image.
 
-    This costs a few tokens. `ok` is true if both steps worked. Returns 503 `llm_probe_unanswered`
-    if no worker ran the test within 30 seconds.
+    This costs a few tokens. `ok` is true if the first two worked. Returns 503
+    `llm_probe_unanswered` if no worker ran the test within 30 seconds.
     """
     return ProbeResponse.of(await models.test(tenant, name))
 

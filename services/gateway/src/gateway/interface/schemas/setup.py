@@ -10,6 +10,7 @@ from commerce_agent.domain.entities.tenant import Tenant, Tone
 from gateway.application.services.setup.public_address import AddressState
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.helpdesk.service import ServiceBody, ShiftBody
+from gateway.interface.schemas.llm.models import SeesImages
 from shared.kernel import limits
 from shared.kernel.clock import utc_now
 
@@ -108,6 +109,7 @@ class ModelConnection(RequestBody):
         default="", max_length=limits.MODEL_NAME, description="Empty: a low-cost default."
     )
     base_url: str = Field(default="", max_length=limits.BASE_URL)
+    sees_images: SeesImages = None
 
 
 class HostedNumberCreate(RequestBody):

@@ -1,7 +1,7 @@
-"""The model test: a tool call and its result, as in a chat, with the tenant's own key."""
+"""The model test: a tool call, its result and an image, as in a chat, with the tenant's own key."""
 
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage, ToolMessage
@@ -39,6 +39,11 @@ _QUESTION = f"When is the shop open on Monday? Call {_TOOL}, then answer in one 
 _RESULT = '{"opens": "08:00", "closes": "17:00"}'
 _PADDING = "You answer the customers of a shop, politely and briefly. " * 400
 """About 5,000 tokens, like a short chat. Groq's free plan passes a small test and fails chats."""
+_IMAGE = (
+    "data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAIAAAACAAQMAAAD58POIAAAABlBMVEUAoAD/5gBj/EbeAA"
+    "AAJElEQVR42mNkgIL/UJqJAQ2MCowKjAqMCowKjAqMCowKUFcAALe9Af8b0nDlAAAAAElFTkSuQmCC"
+)
+"""Half green and half yellow."""
 
 
 class NoToolCall(Invalid):
@@ -62,6 +67,7 @@ class ModelProbe:
         try:
             config = await self._config(tenant_id, config_name)
             self._close_own_breakers(config)
+            end = time.monotonic() + _TIMEOUT_SECONDS
             used = RunRecord(attempts=await round_trip(self.caller, config))
             if config.preset is Preset.OLLAMA and self.factory is not None:
                 await check_context_length(self.factory.client(config), config)
@@ -69,6 +75,7 @@ class ModelProbe:
             raise
         except DomainError as error:
             return ProbeOutcome(config=config_name, ok=False, code=error.code, detail=error.detail)
+        sees_images = await _try_image(self.caller, config, end, used.attempts)
         return ProbeOutcome(
             config=config_name,
             ok=True,
@@ -76,6 +83,7 @@ class ModelProbe:
             milliseconds=sum(attempt.milliseconds for attempt in used.attempts),
             tokens_in=used.tokens_in,
             tokens_out=used.tokens_out,
+            sees_images=sees_images,
         )
 
     def _close_own_breakers(self, config: LLMConfig) -> None:
@@ -89,6 +97,26 @@ class ModelProbe:
     async def _config(self, tenant_id: TenantId, name: str) -> LLMConfig:
         async with Transaction(self.database, tenant_id) as tx:
             return await load_llm_config(tx.connection, tenant_id, name, self.keys)
+
+
+async def _try_image(
+    caller: ModelCaller, config: LLMConfig, end: float, attempts: list[Attempt]
+) -> bool | None:
+    """Return whether the model names an image's colours. Some servers drop it without an error."""
+    if not config.provider.is_remote:
+        return None
+    question = {"type": "text", "text": "Name the two colours of this image, in English."}
+    try:
+        reply = await caller.call_recorded(
+            [replace(config, sees_images=True, min_answer_length=1)],
+            [HumanMessage([question, {"type": "image_url", "image_url": {"url": _IMAGE}}])],
+            deadline=timedelta(seconds=end - time.monotonic()),
+            max_retries=0,  # llama.cpp refuses an image with a 500, which the breaker counts
+            attempts=attempts,
+        )
+    except DomainError:
+        return False
+    return all(colour in reply.answer.text.lower() for colour in ("green", "yellow"))
 
 
 async def round_trip(caller: ModelCaller, config: LLMConfig) -> list[Attempt]:

@@ -10,6 +10,7 @@ from gateway.application.services.llm.configs import LLMConfigs
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_config import KeyNotAllowed, LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
+from llm_worker.domain.services.model_capabilities import reads_images
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.model_options import ReasoningEffort
@@ -79,17 +80,15 @@ PROVIDERS: Final = {
     "llama_cpp": _of(Preset.LLAMA_CPP),
     "openai_compatible": ModelProvider(title="OpenAI-compatible", asks_address=True),
 }
-RECOMMENDED: Final = "gemini"
+RECOMMENDED: Final = "openai"
 """The provider that the console offers first. The page's steps to a key are written for it."""
 RECOMMENDED_MODEL: Final = LLMConfig(
     name=RECOMMENDED,
     provider=PROVIDERS[RECOMMENDED].kind,
-    preset=Preset.GEMINI,
     model=ModelName(PROVIDERS[RECOMMENDED].model),
-    base_url=Preset.GEMINI.base_url(None),
-    # Google warns that at its default, minimal, the model may stop before its last tool call.
-    reasoning_effort=ReasoningEffort.LOW,
 )
+_EFFORTS: Final = {PROVIDERS["gemini"].model: ReasoningEffort.LOW}
+"""Google warns that at its default, minimal, the model may stop before its last tool call."""
 
 
 def provider_of(config: LLMConfig) -> str:
@@ -120,11 +119,12 @@ class ModelChoice:
         api_key: str = "",
         model: str = "",
         base_url: str = "",
-        reasoning_effort: ReasoningEffort | None = None,
+        sees_images: bool | None = None,
     ) -> ProbeOutcome:
         """Test a provider's model and use it if it works.
 
         Without ``api_key``, the current model's key is used, if it goes to the same address.
+        Without ``sees_images``, a new model gets images if its name or the test shows that it sees.
 
         Raises:
             ModelFieldMissing, InvalidLLMConfig, ProbeTimedOut: the shop keeps its model.
@@ -150,18 +150,29 @@ class ModelChoice:
             model=ModelName(model or provider.model),
             base_url=address,
             api_key=key,
-            reasoning_effort=reasoning_effort,
+            reasoning_effort=_EFFORTS.get(model or provider.model),
         )
         if current and (current.model, current.base_url) == (config.model, address):
             # a new key for the same model keeps its prices, limits and fallbacks
             config = replace(
                 current, name=config.name, tenant_id=tenant_id, api_key=key, api_key_env=None
             )
-        await self.configs.create(tenant_id, config)
+            sees_images = current.sees_images if sees_images is None else sees_images
+        sees = reads_images(str(config.model)) if sees_images is None else sees_images
+        await self.configs.create(tenant_id, replace(config, sees_images=sees))
         try:
-            return await self.choose(tenant_id, config.name)
+            outcome = await self.choose(tenant_id, config.name)
+            if outcome.sees_images and sees_images is None and not sees:
+                await self.set_sees_images(tenant_id, True)
+            return outcome
         finally:
             await self._discard_unused(tenant_id, config.name)
+
+    async def set_sees_images(self, tenant_id: TenantId, sees_images: bool) -> None:
+        """Switch images on or off for the shop's model. Raises `KeyNotAllowed` for a shared one."""
+        name = (await self.tenants.get(tenant_id)).llm_config_name
+        new = replace(await self.configs.get(tenant_id, name), sees_images=sees_images)
+        await self.configs.update(tenant_id, name, lambda _: new, expected_version=new.version)
 
     async def choose(self, tenant_id: TenantId, name: str) -> ProbeOutcome:
         """Test a configured model and use it if it works.

@@ -30,9 +30,11 @@ from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import N_, _
 from gateway.interface.schemas.setup import TEST_CHAT
 from gateway.interface.simulator.delivery import Delivery
+from gateway.wiring.container import SetupServices
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_budget import InvalidLLMBudget, LLMBudget
 from llm_worker.domain.entities.llm_config import InvalidLLMConfig
+from llm_worker.domain.services.model_capabilities import reads_images, transcription_model
 from llm_worker.infrastructure.price_list import load_price_list, prices_of
 from shared.kernel import limits
 from shared.persistence.unit_of_work import all_or_nothing
@@ -122,6 +124,8 @@ async def ai_page(view: CurrentView) -> Response:
         provider_of=provider_of,
         model=model,
         real=real,
+        offers_images=real and not real.sees_images and reads_images(str(real.model)),
+        transcription_model=transcription_model,
         chosen=provider_of(real) if real else "openai",
         recommended=RECOMMENDED,
         estimate=cost_of_100_chats(prices, rates),
@@ -193,13 +197,9 @@ async def connect_model(view: CurrentView, form: Annotated[ModelForm, Form()]) -
     view.require(Scope.MODELS_WRITE)
     if form.provider not in PROVIDERS:
         raise FieldError("provider", _("Choose one of the options."))
-    effort = RECOMMENDED_MODEL.reasoning_effort if _is_recommended(form) else None
     with errors_by_field(), errors_on("base_url", InvalidLLMConfig):
         outcome = await view.setup.models.connect(
-            view.tenant_id,
-            PROVIDERS[form.provider],
-            reasoning_effort=effort,
-            **form.model_dump(exclude={"provider"}),
+            view.tenant_id, PROVIDERS[form.provider], **form.model_dump(exclude={"provider"})
         )
     return _respond(view, outcome)
 
@@ -208,6 +208,15 @@ async def connect_model(view: CurrentView, form: Annotated[ModelForm, Form()]) -
 async def choose_model(view: CurrentView, form: Annotated[ExistingModelForm, Form()]) -> Response:
     view.require(Scope.MODELS_WRITE)
     return _respond(view, await view.setup.models.choose(view.tenant_id, form.name))
+
+
+@router.post("/model/images")
+async def switch_images(
+    view: CurrentView, setup: Service[SetupServices], sees_images: Annotated[bool, Form()] = False
+) -> Response:
+    view.require(Scope.MODELS_WRITE)
+    await setup.models.set_sees_images(view.tenant_id, sees_images)
+    return done(_("Saved. The AI follows this from its next reply."), reload=True)
 
 
 @router.post("/check")
@@ -250,10 +259,6 @@ async def write_in_playground(
     return view.fragment("console/setup/playground.html", **await _playground(view, chat))
 
 
-def _is_recommended(form: ModelForm) -> bool:
-    return form.provider == RECOMMENDED and form.model in ("", str(RECOMMENDED_MODEL.model))
-
-
 def _checker_of(tenant: Tenant) -> str:
     return tenant.checking_model or ("" if tenant.checking_off else _CHAT_MODEL)
 
@@ -285,7 +290,10 @@ async def _playground(view: View, address: str | None) -> dict[str, Any]:
 
 def _respond(view: View, outcome: ProbeOutcome) -> Response:
     if outcome.ok:
-        return step_done(view, _("The test passed. This model now answers your customers."))
+        passed = _("The test passed. This model now answers your customers.")
+        image = {True: _("It read the test photo."), False: _("It could not read the test photo.")}
+        sees = outcome.sees_images
+        return step_done(view, passed if sees is None else f"{passed} {image[sees]}")
     code = outcome.code or ""
     field, message = _FAILURES.get(code, ("provider", ""))
     cause = _(message) if message else message_for_code(code, outcome.detail or "")

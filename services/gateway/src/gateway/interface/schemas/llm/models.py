@@ -13,6 +13,7 @@ from llm_worker.domain.entities.llm_budget import LLMBudget, LLMUsage, OverBudge
 from llm_worker.domain.entities.llm_config import DEFAULT_MAX_TOKENS, LLMConfig
 from llm_worker.domain.entities.prompt_template import MAX_BODY_LENGTH, PromptTemplate
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigVersion
+from llm_worker.domain.services.model_capabilities import reads_images
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.model_options import ReasoningEffort, StructuredOutput
@@ -35,6 +36,9 @@ NewName = Annotated[
 TemperatureValue = Annotated[float, Field(ge=0, le=2, allow_inf_nan=False)]
 Tokens = Annotated[int, Field(strict=True, ge=1, le=10_000_000)]
 Version = Annotated[int, Field(strict=True, ge=1, le=2**31 - 1)]
+SeesImages = Annotated[
+    bool | None, Field(description="Show it customers' images. Null: as before, or by its name.")
+]
 Price = Annotated[
     Decimal, Field(ge=0, lt=1_000_000, max_digits=12, decimal_places=6, allow_inf_nan=False)
 ]
@@ -61,7 +65,7 @@ def _provider_is_optional(schema: dict[str, Any]) -> None:
 
 
 class LLMConfigBody(RequestBody):
-    """A complete LLM configuration. Omitted fields get their defaults, except for the API key."""
+    """An LLM configuration. Omitted fields get their defaults, except the key and `sees_images`."""
 
     model_config = ConfigDict(json_schema_extra=_provider_is_optional)
 
@@ -114,7 +118,7 @@ class LLMConfigBody(RequestBody):
     context_tokens: Tokens | None = Field(
         default=None, description="The model's maximum prompt size."
     )
-    sees_images: bool = Field(default=False, description="Pass customers' images to the model.")
+    sees_images: SeesImages = None
 
     @model_validator(mode="before")
     @classmethod
@@ -144,6 +148,8 @@ class LLMConfigBody(RequestBody):
         if self.keeps_key and present is not None:
             key, variable = present.api_key, present.api_key_env
         timeout = self.timeout_seconds
+        kept = present if present and str(present.model) == self.model else None
+        default = kept.sees_images if kept else reads_images(self.model)
         return self.build(
             LLMConfig,
             but=("timeout_seconds",),
@@ -155,6 +161,7 @@ class LLMConfigBody(RequestBody):
             temperature=None if self.temperature is None else Temperature(self.temperature),
             timeout=None if timeout is None else timedelta(seconds=timeout),
             fallbacks=tuple(self.fallbacks),
+            sees_images=default if self.sees_images is None else self.sees_images,
         )
 
 
@@ -270,6 +277,9 @@ class ProbeResponse(ResponseBody):
     milliseconds: int
     tokens_in: int
     tokens_out: int
+    sees_images: bool | None = Field(
+        default=None, description="The model read the test image. Null if none was sent."
+    )
     error: ProbeError | None
 
     @classmethod

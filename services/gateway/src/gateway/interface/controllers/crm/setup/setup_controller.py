@@ -104,6 +104,7 @@ async def connect_model(
         api_key=body.api_key.get_secret_value(),
         model=body.model,
         base_url=body.base_url,
+        sees_images=body.sees_images,
     )
     return ProbeResponse.of(outcome)
 
