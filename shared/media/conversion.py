@@ -1,65 +1,151 @@
-"""Conversion of images to 8-bit RGB, which WhatsApp expects, and to a smaller size."""
+"""Conversion of images to the one form in which they are stored, served and sent."""
 
+import asyncio
+import re
+from contextlib import nullcontext, suppress
 from io import BytesIO
+from threading import Lock
 from typing import Final
 
-from PIL import Image, ImageOps
+from PIL import ExifTags, Image, ImageCms, ImageOps
 
-MAX_PIXELS: Final = 25_000_000
-"""A larger colour image would take more than 100 MB to decode."""
+from shared.kernel.errors import Invalid, Unavailable
+from shared.media import dimensions
+from shared.media.folder import MediaStore
+from shared.media.kinds import image_type
+
+MAX_BYTES: Final = 5_000_000
+"""WhatsApp does not display larger images."""
 MAX_SIDE: Final = 2560
+_MIN_SHORTER_SIDE: Final = 1080
+"""A long image, such as a menu, exceeds `MAX_SIDE` rather than become too narrow to read."""
+MAX_PIXELS: Final = 25_000_000
+"""A larger image takes more than 100 MB to decode, so a process decodes one at a time."""
+_MAX_WEBP_PIXELS: Final = 32_000_000
+"""The WebP decoder holds four copies of the pixels."""
+_MAX_PNG_BYTES: Final = 1_000_000
+"""A larger PNG is a photo. QR codes and charts are smaller, and stay lossless."""
 _QUALITY: Final = 88
 _FORMATS: Final = ("JPEG", "PNG", "WEBP", "GIF")
-_PIXELS_PER_WORD: Final = {"1": 4, "L": 4, "P": 4, "I;16": 2}
-"""How many pixels of a mode fit in the memory of one colour pixel."""
-_PNG_DEPTH_OFFSET: Final = 24
 _UNREADABLE: Final = (OSError, ValueError, SyntaxError, Image.DecompressionBombError)
+_JFIF: Final = b"\xff\xd8\xff\xe0\x00\x10JFIF\0"
+_JPEG_METADATA_OR_END: Final = re.compile(rb"\xff[\xd9\xe0-\xfe]")
+_decoding_large: Final = Lock()
 
 
-def needs_rgb(data: bytes) -> bool:
-    """Check whether an image's header declares anything but 8-bit RGB or RGBA."""
-    try:
-        with Image.open(BytesIO(data), formats=_FORMATS) as image:
-            # Pillow reports 16-bit colour as RGB or RGBA too
-            is_deep = image.format == "PNG" and data[_PNG_DEPTH_OFFSET] != 8
-            return is_deep or image.mode not in ("RGB", "RGBA")
-    except _UNREADABLE:
+class BadImage(Invalid):
+    code = "bad_picture"
+    message = "An image must be JPEG, PNG, WebP or GIF."
+
+
+def normalize_image(data: bytes) -> bytes:
+    """Convert an upload to an upright sRGB JPEG or PNG without metadata, which WhatsApp accepts.
+
+    Transparency becomes white and an animation its first frame. Raises `BadImage`.
+    """
+    mimetype = image_type(data)
+    if mimetype is None:
+        raise BadImage
+    image = _decode(data, None)
+    if is_normalized(data):
+        return data
+    if mimetype == "image/png" and len(png := _encode(image, "PNG")) <= _MAX_PNG_BYTES:
+        return png
+    while len(jpeg := _encode(image, "JPEG", quality=_QUALITY)) > MAX_BYTES:
+        image = ImageOps.scale(image, 0.8)
+    return jpeg
+
+
+def normalize_stored(data: bytes) -> bytes | None:
+    """Normalize an image that an earlier release may have stored. ``None`` if it is unreadable."""
+    with suppress(BadImage):
+        return data if is_normalized(data) else normalize_image(data)
+    return None
+
+
+async def normalized_copy(store: MediaStore, path: str, original: bytes) -> bytes | None:
+    """Run `normalize_stored` once for a public image, keeping the result beside it."""
+    copy = f"{path}.normalized"
+    data = await store.find(copy)
+    if data is None and (data := await asyncio.to_thread(normalize_stored, original)):
+        with suppress(Unavailable):  # a read-only folder is still served
+            await store.put(copy, data)
+    return data
+
+
+def is_normalized(data: bytes) -> bool:
+    """Check, without decoding, that a file holds 8-bit RGB pixels in our size and nothing else."""
+    if len(data) > MAX_BYTES or not _has_only_pixels(data) or dimensions.oversize_reason(data):
         return False
+    with suppress(*_UNREADABLE), Image.open(BytesIO(data), formats=_FORMATS) as image:
+        return image.mode == "RGB" and _fitted(image.size, None) == image.size
+    return False
 
 
-def to_jpeg(data: bytes, *, side: int = MAX_SIDE, quality: int = _QUALITY) -> bytes | None:
-    """Convert an image, on a white background. ``None`` if it is damaged or too large."""
-    return _convert(data, "JPEG", side, quality=quality)
+def to_jpeg(data: bytes, *, side: int | None = None, quality: int = _QUALITY) -> bytes | None:
+    """Convert as `normalize_image` does, but always to JPEG. ``None`` if damaged or too large."""
+    with suppress(BadImage):
+        return _encode(_decode(data, side), "JPEG", quality=quality)
+    return None
 
 
-def to_png(data: bytes) -> bytes | None:
-    """Convert an image as `to_jpeg` does, but without compression artefacts."""
-    return _convert(data, "PNG", MAX_SIDE)
+def _has_only_pixels(data: bytes) -> bool:
+    if data.startswith(_JFIF):
+        marker = _JPEG_METADATA_OR_END.search(data, len(_JFIF))
+        return marker is not None and marker.end() == len(data)
+    at = 8
+    while data[at + 4 : at + 8] in (b"IHDR", b"IDAT"):
+        at += 12 + int.from_bytes(data[at : at + 4])
+    return data[24:25] == b"\x08" and data[at:-4] == b"\0\0\0\0IEND"  # byte 24 is a PNG's depth
 
 
-def _convert(data: bytes, target: str, side: int, **options: int) -> bytes | None:
+def _fitted(size: tuple[int, int], side: int | None) -> tuple[int, int]:
+    scale = side / max(size) if side else max(MAX_SIDE / max(size), _MIN_SHORTER_SIDE / min(size))
+    width, height = (max(1, round(each * min(1, scale))) for each in size)
+    return width, height
+
+
+def _decode(data: bytes, side: int | None) -> Image.Image:
+    max_pixels = _MAX_WEBP_PIXELS if image_type(data) == "image/webp" else None
+    if reason := dimensions.oversize_reason(data, max_pixels):
+        raise BadImage(reason)
     try:
         with Image.open(BytesIO(data), formats=_FORMATS) as source:
-            source.draft(None, (side, side))  # a large JPEG is decoded at a smaller scale
-            if source.width * source.height > MAX_PIXELS * _PIXELS_PER_WORD.get(source.mode, 1):
-                return None
-            image = _as_rgba(source)
-    except _UNREADABLE:
-        return None
-    image.thumbnail((side, side))
-    flattened = Image.new("RGB", image.size, "white")
-    flattened.paste(image, mask=image)
-    output = BytesIO()
-    flattened.save(output, target, **options)
-    return output.getvalue()
+            size = _fitted(source.size, side)
+            source.draft(None, size)  # a large JPEG is decoded at a smaller scale
+            with _decoding_large if source.width * source.height > MAX_PIXELS else nullcontext():
+                image = _as_srgb(source, size)
+            # the new image has no other tags, which Pillow could fail to write back
+            orientation = source.getexif().get(ExifTags.Base.Orientation)
+    except _UNREADABLE as error:
+        raise BadImage("The image is damaged. Save it again and retry.") from error
+    image.getexif()[ExifTags.Base.Orientation] = orientation
+    return ImageOps.exif_transpose(image)
 
 
-def _as_rgba(image: Image.Image) -> Image.Image:
+def _as_srgb(image: Image.Image, size: tuple[int, int]) -> Image.Image:
+    """Draw an image in the given size on a new, white one."""
+    profile = image.info.get("icc_profile")
     if image.width * image.height > MAX_PIXELS:
         image = image.resize((image.width // 2, image.height // 2), Image.Resampling.NEAREST)
-    ImageOps.exif_transpose(image, in_place=True)
     if image.mode == "I;16":  # Pillow would clip at 255, which makes all but pure black white
         transparent = image.info.pop("transparency", None)
         levels = [255 if level == transparent else level >> 8 for level in range(1 << 16)]
         image = image.convert("I").point(levels, "L")
-    return image.convert("RGBA")
+    if image.has_transparency_data or image.mode not in ("RGB", "CMYK", "L"):
+        image = image.convert("RGBA")
+    image = image.resize(size, reducing_gap=2)
+    if profile:
+        with suppress(ImageCms.PyCMSError):  # browsers also ignore a profile that does not fit
+            profiles = BytesIO(profile), ImageCms.createProfile("sRGB")
+            mode = "RGBA" if image.mode == "RGBA" else "RGB"
+            image = ImageCms.profileToProfile(image, *profiles, outputMode=mode) or image
+    flattened = Image.new("RGB", size, "white")
+    flattened.paste(image, mask=image if image.mode == "RGBA" else None)
+    return flattened
+
+
+def _encode(image: Image.Image, target: str, **options: int) -> bytes:
+    output = BytesIO()
+    image.save(output, target, **options)
+    return output.getvalue()

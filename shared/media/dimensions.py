@@ -1,8 +1,8 @@
 """Check an image's dimensions against the limits by reading only its headers.
 
-The platform never decodes an image, but browsers, phones and models do, and a few bytes can declare
-gigabytes of pixels. An imaging library would not do here: it rejects a truncated file without
-reporting the declared size, while other decoders allocate that size.
+A few bytes can declare gigabytes of pixels, which we, browsers, phones and models would decode.
+An imaging library would not do here: it rejects a truncated file without reporting the declared
+size, while other decoders allocate that size.
 """
 
 import re
@@ -27,21 +27,21 @@ _JPEG_FRAMES: Final = frozenset(range(0xC0, 0xD0)) - {0xC4, 0xC8, 0xCC}
 _JPEG_SCAN: Final = 0xDA
 
 
-def oversize_reason(data: bytes) -> str | None:
+def oversize_reason(data: bytes, max_pixels: int | None = None) -> str | None:
     """Explain why an image exceeds the limits. Return ``None`` for any other file."""
     read = _READERS.get(image_type(data) or "")
     if read is None:
         return None
-    blocks = read(data)
+    blocks, max_pixels = read(data), max_pixels or MAX_PIXELS
     with suppress(struct.error, IndexError):  # the file ends inside a header
         for width, height in islice(blocks, _MAX_BLOCKS):
-            if max(width, height) > MAX_SIDE or width * height > MAX_PIXELS:
+            if max(width, height) > MAX_SIDE or width * height > max_pixels:
                 return Detail(
                     "The picture is %(size)s pixels. The limit is %(side)s on a side "
                     "and %(megapixels)s megapixels.",
                     size=f"{width} x {height}",
                     side=MAX_SIDE,
-                    megapixels=MAX_PIXELS // 10**6,
+                    megapixels=max_pixels // 10**6,
                 )
         if next(blocks, None) is not None:
             return Detail("The picture has too many blocks. Save it again and retry.")

@@ -125,6 +125,11 @@ def extension_of(mimetype: str) -> str:
     return _EXTENSIONS[mimetype]
 
 
+def image_extension(data: bytes) -> str:
+    """Return the file extension for an image's content."""
+    return _EXTENSIONS[image_type(data) or ""]
+
+
 def product_image_url(base_url: str, path: str) -> str:
     """Return the gateway's public URL of a stored product image."""
     return f"{base_url}{MEDIA_PREFIX}{quote(path)}"

@@ -7,7 +7,7 @@ from io import BytesIO
 from random import Random
 
 import segno
-from PIL import Image, ImageDraw
+from PIL import ExifTags, Image, ImageDraw
 
 MODULES = [bool(dark) for row in segno.make_qr("TOKO-KAOS").matrix_iter(border=4) for dark in row]
 _SIDE = round(len(MODULES) ** 0.5)
@@ -119,3 +119,25 @@ def _pattern(seed, colour):
         corners = [(x + rng.randint(-45, 45), y + rng.randint(-45, 45)) for _ in range(3)]
         draw.polygon(corners, fill=tuple(max(0, min(255, level + shade)) for level in colour))
     return image
+
+
+HOME = b"Jalan Rumah"
+"""Stands in every kind of metadata of `a_phone_photo`."""
+
+
+def a_phone_photo(kind="JPEG", size=(60, 40), **options):
+    """Return a photo stored on its side, with a position. Upright, its top half is red."""
+    image, exif, file = Image.new("RGB", size, "blue"), Image.Exif(), BytesIO()
+    image.paste("red", (0, 0, size[0] // 2, size[1]))
+    exif[ExifTags.Base.Orientation] = 6
+    exif[ExifTags.IFD.GPSInfo] = {1: "S", 2: (6.0, 54.0, 0.0), 27: HOME}
+    image.save(file, kind, exif=exif, xmp=HOME, comment=HOME, **options)
+    return file.getvalue() + HOME
+
+
+def is_clean_photo(data):
+    """Check that `a_phone_photo` is upright and has lost its metadata."""
+    with Image.open(BytesIO(data)) as image:
+        red, _, blue = image.getpixel((image.width - 1, 0))
+        is_upright = image.height > image.width and red > 200 > blue
+        return is_upright and not image.getexif() and HOME not in data

@@ -1,6 +1,6 @@
 """Stored pictures leave as JPEG."""
 
-from base64 import b64decode
+from base64 import b64decode, b64encode
 from io import BytesIO
 
 import pytest
@@ -8,6 +8,7 @@ from PIL import Image
 
 from tests.support import rows
 from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.images import a_phone_photo, is_clean_photo
 from tests.support.messenger import SenderEnv
 
 
@@ -34,11 +35,27 @@ async def test_a_picture_is_converted_on_a_white_background(
         assert picture.getpixel((5, 5)) == (255, 255, 255)
 
 
-async def test_a_picture_that_cannot_be_converted_is_sent_as_it_is(
-    sender_env: SenderEnv, tmp_path
+@pytest.mark.parametrize("source", ["path", "data"])
+async def test_an_earlier_releases_photo_is_sent_without_its_position(
+    sender_env: SenderEnv, tmp_path, source
 ) -> None:
-    (tmp_path / "kopi.png").write_bytes(b"\x89PNG\r\n\x1a\ndamaged")
+    (tmp_path / "kopi.jpg").write_bytes(a_phone_photo())
+    value = {"path": "kopi.jpg", "data": b64encode(a_phone_photo()).decode()}[source]
+    media = {"type": "image", source: value}
+    await rows.a_send(sender_env.db, sender_env.conversation, body="", media=media)
 
-    file = await _sent_file(sender_env, "kopi.png")
+    await sender_env.work()
 
-    assert file == {"mimetype": "image/png", "url": "http://127.0.0.1:8000/media/kopi.png"}
+    (sent,) = sender_env.waha.sent[CUSTOMER]
+    assert is_clean_photo(b64decode(sent.json["file"]["data"]))
+
+
+async def test_a_damaged_picture_is_not_sent(sender_env: SenderEnv, tmp_path) -> None:
+    (tmp_path / "kopi.jpg").write_bytes(a_phone_photo()[:400])
+    media = {"type": "image", "path": "kopi.jpg"}
+    await rows.a_send(sender_env.db, sender_env.conversation, body="", media=media)
+
+    await sender_env.work()
+
+    assert not sender_env.waha.sent.get(CUSTOMER)
+    assert await sender_env.db.fetchval("SELECT state FROM sends") == "failed"

@@ -12,6 +12,7 @@ from shared.media.folder import MediaFolder
 from tests.support import rows
 from tests.support.fakes.fake_waha import Delay
 from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES
+from tests.support.images import qr_file
 from tests.support.messenger import SenderEnv
 
 OTHER = "6281230000002@c.us"
@@ -108,7 +109,9 @@ VORBIS = b"OggS\0\x02" + bytes(20) + b"\x01\x1e\x01vorbis"
         ("toko.mp4", b"\0\0\0 ftypisom", "sendVideo", {"mimetype": "video/mp4", "convert": False}),
         ("toko.3gp", b"\0\0\0 ftyp3gp5", "sendVideo", {"mimetype": "video/3gpp", "convert": True}),
         ("menu.pdf", b"%PDF-1.4", "sendFile", {"mimetype": "application/pdf"}),
-        ("menu.png", b"\x89PNG\r\n\x1a\n", "sendImage", {"mimetype": "image/png"}),
+        pytest.param(
+            "menu.jpg", qr_file("RGB JPEG"), "sendImage", {"mimetype": "image/jpeg"}, id="image"
+        ),
     ],
 )
 async def test_files_of_staff_go_with_their_bytes_as_what_they_are(

@@ -25,6 +25,7 @@ from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security import api_keys
 from shared.security.crypto import KeyRing, read_secret_key
 from shared.security.signatures import hmac_sha512
+from tests.support.images import qr_file
 from tests.support.servers.ports import is_listening
 from tests.support.servers.postgres import TestDatabase
 from tests.support.waiting import TIMEOUT_SECONDS, until
@@ -265,4 +266,4 @@ async def a_conversation(database: TestDatabase, shop: Shop) -> str:
     return str(row)
 
 
-JPEG = b"\xff\xd8\xff\xe0 a photo"
+JPEG = qr_file("RGB JPEG")

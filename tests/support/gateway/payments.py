@@ -14,9 +14,10 @@ from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
 from shared.persistence.database import Database, make_engine
 from tests.support.gateway.app import KEYS, Shop
+from tests.support.images import qr_file
 from tests.support.servers.postgres import TestDatabase
 
-PNG = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x01\0\0\0\x01\x08\x06\0\0\0"
+PNG = qr_file("RGB PNG")
 
 ACCOUNT = {"bank": "BCA", "number": "1234567890", "holder": "Dewi"}
 

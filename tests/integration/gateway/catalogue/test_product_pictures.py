@@ -8,8 +8,12 @@ import httpx2
 import pytest
 import pytest_asyncio
 
+from shared.kernel.ids import new_id
+from shared.media.folder import MediaFolder
+from tests.support import rows
 from tests.support.gateway.app import JPEG, Shop, a_key, is_problem, running, settings_for
 from tests.support.gateway.full_shop import a_full_shop
+from tests.support.images import a_phone_photo, is_clean_photo
 from tests.support.servers.postgres import TestDatabase
 
 
@@ -77,7 +81,7 @@ async def test_a_picture_that_is_too_large_is_refused(
 ) -> None:
     key = await a_key(gateway_db, shop, "products:write")
     product = await a_product(http, shop, key)
-    answer = await http.post(f"{product}/images", content=JPEG + bytes(5_000_000), headers=key)
+    answer = await http.post(f"{product}/images", content=JPEG + bytes(25_000_000), headers=key)
     assert answer.status_code == 413
 
 
@@ -115,3 +119,56 @@ async def test_a_pixel_bomb_is_refused_on_every_upload_path(http, gateway_db):
     ):
         refused = is_problem(await http.post(url, headers=key, **body), 422, code)
         assert "60000 x 60000" in refused["detail"]
+
+
+async def test_every_upload_is_stored_upright_and_without_its_position(gateway_db, tmp_path):
+    shop, ids = await a_full_shop(gateway_db)
+    key, base = await a_key(gateway_db, shop), f"/v1/crm/tenants/{shop.slug}"
+    chat = f"{base}/conversations/{ids['conversation_id']}/messages"
+
+    def as_file(data):
+        return {"file": {"data": base64.b64encode(data).decode(), "name": "foto.webp"}}
+
+    async with running(settings_for(gateway_db, media_dir=tmp_path)) as http:
+        images = f"{await a_product(http, shop, key)}/images"
+        await http.post(images, content=a_phone_photo() + bytes(17_000_000), headers=key)
+        qris = f"{base}/payment-methods/qris-image"
+        await http.put(qris, content=a_phone_photo("PNG"), headers=key)
+        await http.post(chat, json=as_file(a_phone_photo("WEBP")), headers=key)
+        damaged = await http.post(chat, json=as_file(a_phone_photo()[:400]), headers=key)
+
+    assert "damaged" in is_problem(damaged, 422, "bad_file")["detail"]
+    assert [is_clean_photo(file.read_bytes()) for file in tmp_path.rglob("*.*")] == [True] * 3
+    names = "SELECT max(media->>'filename') FROM sends WHERE tenant_id = $1"
+    assert await gateway_db.fetchval(names, shop.id) == "foto.jpg"
+
+
+async def test_an_earlier_releases_photo_is_served_without_its_position(gateway_db, shop, tmp_path):
+    conversation = await rows.a_conversation(gateway_db, shop.id, shop.channel_id)
+    await rows.an_inbound(gateway_db, conversation)
+    await rows.a_send(gateway_db, conversation)
+    key, chat = await a_key(gateway_db, shop), conversation.id
+    received = await gateway_db.fetchval("SELECT id FROM messages WHERE conversation_id = $1", chat)
+    sent = await gateway_db.fetchval("SELECT id FROM sends WHERE conversation_id = $1", chat)
+    public, ours, theirs = (
+        f"{shop.id}/{name}.jpg" for name in ("old", f"chats/{new_id()}", f"chats/{received}")
+    )
+    for path in (public, ours, theirs):
+        await MediaFolder(tmp_path).put(path, a_phone_photo())
+    await gateway_db.execute(
+        "UPDATE sends SET media = jsonb_build_object('path', $2::text) WHERE id = $1", sent, ours
+    )
+    await gateway_db.execute(
+        "UPDATE messages SET content = jsonb_build_object('file',"
+        " jsonb_build_object('path', $2::text)) WHERE id = $1",
+        received,
+        theirs,
+    )
+    messages = f"/v1/crm/tenants/{shop.slug}/conversations/{chat}/messages"
+
+    async with running(settings_for(gateway_db, media_dir=tmp_path)) as http:
+        for url in (f"/media/{public}", f"/media/{public}", f"{messages}/{sent}/file"):
+            assert is_clean_photo((await http.get(url, headers=key)).content)
+        as_received = await http.get(f"{messages}/{received}/file", headers=key)
+
+    assert as_received.content == a_phone_photo()

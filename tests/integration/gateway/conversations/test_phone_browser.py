@@ -13,6 +13,7 @@ from tests.support.console import DESKTOP, PHONE, page_problems
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.served import served
+from tests.support.images import a_phone_photo, is_clean_photo
 from tests.support.product_pages import a_photo
 
 pytestmark = pytest.mark.browser
@@ -40,8 +41,9 @@ NEXT_FRAMES = "new Promise((done) => requestAnimationFrame(() => requestAnimatio
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def browser_and_url(gateway_db):
-    async with open_browser() as browser, served(gateway_db) as url:
+async def browser_and_url(gateway_db, tmp_path_factory):
+    media = tmp_path_factory.mktemp("media")
+    async with open_browser() as browser, served(gateway_db, media_dir=media) as url:
         yield browser, url
 
 
@@ -262,6 +264,24 @@ async def test_order_lines_have_photos_and_pages_fit_a_narrow_phone(
     await expect(page.locator("#panel .order-line img")).to_be_in_viewport()
     await page.set_viewport_size(DESKTOP)
     await expect(page.get_by_role("button", name="Ambil alih")).to_be_visible()
+
+
+async def test_a_large_chat_photo_is_made_small_and_shows_its_progress(page, gateway_db, shop):
+    chat = await a_chat(gateway_db, shop)
+    await page.goto(f"/console/inbox/{chat.id}")
+    photo = a_phone_photo(size=(4000, 3000)).ljust(17_000_000, b"\0")
+    await page.locator("#picked").set_input_files(
+        {"name": "foto.jpg", "mimeType": "image/jpeg", "buffer": photo}
+    )
+
+    await page.locator("#composer .send").click()
+
+    await expect(page.locator("#files li")).to_have_count(0)
+    await expect(page.locator("#toast")).to_have_text("Mengunggah… 100%")
+    await expect(page.locator("#toast")).to_be_hidden()
+    image = page.locator(".row.by-staff img")
+    await expect(image).to_have_js_property("naturalHeight", 1600)
+    assert is_clean_photo(await (await page.request.get(await image.get_attribute("src"))).body())
 
 
 async def test_the_guide_shows_the_numbers_of_its_steps(page):

@@ -8,12 +8,12 @@ from pathlib import PurePosixPath
 from typing import Any, Final
 
 from messenger.domain import OutgoingMessage
-from messenger.infrastructure.media import JPEG, MediaNotSupported, mimetype_of, path_of, point_of
+from messenger.infrastructure.media import MediaNotSupported, mimetype_of, path_of, point_of
 from shared.channels.choices import MAX_BODY_LENGTH
 from shared.kernel import limits
-from shared.media.conversion import needs_rgb, to_jpeg, to_png
+from shared.media.conversion import normalize_stored
 from shared.media.folder import MediaStore
-from shared.media.kinds import extension_of, image_type, is_private, product_image_url
+from shared.media.kinds import image_extension, image_type, is_private, product_image_url
 from shared.media.shop import ShopMedia
 from shared.whatsapp_cloud.send import (
     CloudSender,
@@ -25,8 +25,6 @@ from shared.whatsapp_cloud.send import (
 )
 
 _MEDIA_KINDS: Final = {"image": "image", "voice": "audio", "video": "video", "document": "document"}
-_PNG: Final = "image/png"
-_MAX_IMAGE_BYTES: Final = 5_000_000
 
 
 class CloudChannel:
@@ -110,27 +108,13 @@ class CloudChannel:
         if data:
             mimetype = mimetype_of(media)
             if kind == "image":
-                data = await _accepted_image(data)
-                if detected := image_type(data):
-                    mimetype = detected
-                    filename = f"{PurePosixPath(filename).stem}.{extension_of(detected)}"
+                if (data := await asyncio.to_thread(normalize_stored, data)) is None:
+                    raise MediaNotSupported("the image is damaged or too large")
+                mimetype = image_type(data) or mimetype
+                filename = f"{PurePosixPath(filename).stem}.{image_extension(data)}"
             return {"id": await self._sender.upload(data, mimetype, filename)}
         if media.get("url"):
             return {"link": str(media["url"])}
         if path and not is_private(path):
             return {"link": product_image_url(self._media_from, path)}
         raise MediaNotSupported("the file is not in this machine's MEDIA_DIR")
-
-
-async def _accepted_image(data: bytes) -> bytes:
-    """Convert an image unless Meta takes it: a JPEG or PNG in 8-bit RGB(A) of at most 5 MB."""
-    mimetype = image_type(data)
-    is_accepted = mimetype in (JPEG, _PNG) and len(data) <= _MAX_IMAGE_BYTES
-    if is_accepted and not await asyncio.to_thread(needs_rgb, data):
-        return data
-    # a PNG stays lossless if it fits, since it may be a QR code
-    for convert in (to_png, to_jpeg) if is_accepted and mimetype == _PNG else (to_jpeg,):
-        converted = await asyncio.to_thread(convert, data)
-        if converted is not None and len(converted) <= _MAX_IMAGE_BYTES:
-            return converted
-    raise MediaNotSupported("the image is damaged or too large")

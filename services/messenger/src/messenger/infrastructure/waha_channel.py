@@ -1,7 +1,7 @@
 """The channel for a WhatsApp number connected through a WAHA server."""
 
 import asyncio
-from base64 import b64encode
+from base64 import b64decode, b64encode
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from pathlib import PurePosixPath
@@ -15,7 +15,7 @@ from shared.channels.errors import NotSent, SessionNotReady
 from shared.channels.events import MessageEvent
 from shared.channels.json_fields import Unreadable
 from shared.kernel.errors import Forbidden, Unavailable
-from shared.media.conversion import needs_rgb, to_jpeg
+from shared.media.conversion import is_normalized, to_jpeg
 from shared.media.folder import MediaStore
 from shared.media.kinds import image_type, is_opus, is_private, product_image_url
 from shared.media.shop import ShopMedia
@@ -132,17 +132,17 @@ class WahaChannel:
     async def _as_jpeg(
         self, send: OutgoingMessage, media: Mapping[str, Any]
     ) -> dict[str, str] | None:
-        """Convert a stored image to an RGB JPEG. Return ``None`` to send it unchanged."""
-        path = path_of(send)
-        original = await ShopMedia(self._media, send.tenant_id).find(path)
-        if original is None:
+        """Convert an image to a normalized JPEG. Return ``None`` to send it unchanged."""
+        path, files = path_of(send), ShopMedia(self._media, send.tenant_id)
+        original = await files.find(path) if path else b64decode(media.get("data") or "")
+        if not original:
             return None
-        if image_type(original) == JPEG and not await asyncio.to_thread(needs_rgb, original):
+        if image_type(original) == JPEG and is_normalized(original):
             return None
         jpeg = await asyncio.to_thread(to_jpeg, original)
         if jpeg is None:
-            return None
-        stem = PurePosixPath(str(media.get("filename") or path)).stem
+            raise MediaNotSupported("the image is damaged or too large")
+        stem = PurePosixPath(str(media.get("filename") or path or "image")).stem
         return {"mimetype": JPEG, "filename": f"{stem}.jpg", "data": b64encode(jpeg).decode()}
 
     async def _file(self, send: OutgoingMessage, media: Mapping[str, Any]) -> dict[str, str]:

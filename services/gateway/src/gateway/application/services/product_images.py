@@ -1,26 +1,20 @@
-"""Upload and public download of product images, validated by content."""
+"""Upload and download of public images: product photos, posters and QRIS codes."""
 
+import asyncio
 import hashlib
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId
-from shared.kernel.errors import Invalid, NotFound
+from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
-from shared.media.dimensions import oversize_reason
+from shared.media.conversion import is_normalized, normalize_image, normalized_copy
 from shared.media.folder import MediaStore
-from shared.media.kinds import extension_of, image_type
+from shared.media.kinds import image_extension, image_type
 from shared.media.shop import ShopMedia, find_public_image
 
-MAX_IMAGE_BYTES = 5_000_000
-"""WhatsApp does not display larger images."""
-IMAGE_TYPES = ("image/jpeg", "image/png", "image/webp")
-
-
-class InvalidProductImage(Invalid):
-    code = "bad_picture"
-    message = "An image must be JPEG, PNG or WebP, and at most 5 MB."
+IMAGE_TYPES = ("image/jpeg", "image/png", "image/webp", "image/gif")
 
 
 class ImageNotFound(NotFound):
@@ -43,12 +37,13 @@ class ProductImageService:
 
     store: MediaStore
     products: ProductService
+    _converting: asyncio.Lock = field(default_factory=asyncio.Lock, init=False)
 
     async def add(self, tenant_id: TenantId, product_id: ProductId, data: bytes) -> Product:
         """Append an image to a product. Adding the same image again has no effect.
 
         Raises:
-            ProductNotFound, InvalidProductImage: the product is unknown or the image is invalid.
+            ProductNotFound, BadImage: the product is unknown or the image is invalid.
             BadProduct: the product already has the maximum number of images.
             Unavailable: the image could not be stored.
         """
@@ -58,20 +53,18 @@ class ProductImageService:
         )
 
     async def save(self, tenant_id: TenantId, data: bytes) -> str:
-        """Store an image and return its path. Raises `InvalidProductImage`, `Unavailable`."""
-        mimetype = image_type(data)
-        if mimetype not in IMAGE_TYPES or len(data) > MAX_IMAGE_BYTES:
-            raise InvalidProductImage
-        if reason := oversize_reason(data):
-            raise InvalidProductImage(reason)
-        path = f"{tenant_id}/{hashlib.sha256(data).hexdigest()[:40]}.{extension_of(mimetype)}"
+        """Store an image and return its path. Raises `BadImage`, `Unavailable`."""
+        data = await asyncio.to_thread(normalize_image, data)
+        path = f"{tenant_id}/{hashlib.sha256(data).hexdigest()[:40]}.{image_extension(data)}"
         await ShopMedia(self.store, tenant_id).put(path, data)
         return path
 
     async def get(self, path: str) -> ProductImage:
         """Load an image. Raises `ImageNotFound`, also for private files and other file types."""
         data = await find_public_image(self.store, path)
-        mimetype = image_type(data) if data else None
-        if data is None or mimetype not in IMAGE_TYPES:
+        if data and not is_normalized(data):
+            async with self._converting:
+                data = await normalized_copy(self.store, path, data)
+        if data is None or (mimetype := image_type(data)) is None:
             raise ImageNotFound
         return ProductImage(data, mimetype)

@@ -1,7 +1,10 @@
 """Sending and downloading of conversation attachments by staff."""
 
+import asyncio
 from collections.abc import Mapping
 from dataclasses import dataclass
+from mimetypes import guess_type
+from pathlib import PurePosixPath
 from typing import Any, Protocol
 from uuid import UUID
 
@@ -10,13 +13,14 @@ from commerce_agent.application.services.channels.channel_service import Channel
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
-from commerce_agent.application.services.inbound.attachments import store_attachment
+from commerce_agent.application.services.inbound.attachments import BadFile, store_attachment
 from commerce_agent.domain.value_objects.ids import UserId
 from shared.channels.file_formats import check_format
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import ConversationId, SendId, TenantId, new_id
+from shared.media.conversion import BadImage, normalize_image, normalize_stored
 from shared.media.folder import MediaStore
-from shared.media.kinds import file_type
+from shared.media.kinds import file_id_of, file_type, image_extension, image_type
 from shared.media.shop import ShopMedia
 
 
@@ -76,6 +80,13 @@ class ChatFiles:
         chat = await self.conversations.get(tenant_id, conversation_id)  # access before the file
         if self.channels is not None:
             check_format(data, (await self.channels.get(tenant_id, chat.channel_id)).capabilities)
+        if image_type(data):
+            try:
+                data = await asyncio.to_thread(normalize_image, data)
+            except BadImage as error:
+                raise BadFile(error.detail) from error
+            if name and guess_type(name)[0] != image_type(data):
+                name = f"{PurePosixPath(name).stem}.{image_extension(data)}"
         file = await store_attachment(self.store, tenant_id, new_id(), data, name=name)
         return await self.speaking.send_as_staff(
             tenant_id,
@@ -114,6 +125,9 @@ class ChatFiles:
         metadata = await self._find(tenant_id, conversation_id, message)
         path = metadata.get("path") if metadata else None
         data = await ShopMedia(self.store, tenant_id).find(path) if path else None
+        # a received file is named after its message, and is served as it came
+        if path and data and image_type(data) and file_id_of(path) != message:
+            data = await asyncio.to_thread(normalize_stored, data)
         mimetype = file_type(data) if data else None
         if metadata is None or data is None or mimetype is None:
             raise NoSuchFile

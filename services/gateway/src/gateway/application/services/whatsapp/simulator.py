@@ -1,5 +1,6 @@
 """The WhatsApp simulator. Its customers' messages go through the same webhook as WAHA's."""
 
+import asyncio
 import base64
 import binascii
 import random
@@ -21,6 +22,7 @@ from shared.channels.addresses import ChatAddress, of_phone, phone_of
 from shared.kernel.cart import Cart
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Invalid, NotFound
+from shared.media.conversion import normalize_stored
 from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore
 from shared.media.kinds import file_type, image_type, kind_of
@@ -202,6 +204,8 @@ class SimulatorService:
         data = found.data if found else None
         if found and data is None and found.path:
             data = await ShopMedia(self.media, shop.tenant_id).find(found.path)
+            if data and image_type(data):
+                data = await asyncio.to_thread(normalize_stored, data)
         mimetype = file_type(data) if data else None
         if found is None or data is None or mimetype is None:
             raise NoSuchPhone("there is no such file")

@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.ids import (
     WhatsAppTemplateId,
 )
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.application.services.product_images import InvalidProductImage, ProductImageService
+from gateway.application.services.product_images import ProductImageService
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.broadcasts.texts import PLACEHOLDERS, TEXTS
@@ -33,6 +33,7 @@ from gateway.interface.i18n.translations import _
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import ChannelId
 from shared.kernel.money import Money
+from shared.media.conversion import BadImage
 
 router = console_router("/console/broadcasts", Scope.BROADCASTS_WRITE)
 
@@ -124,7 +125,7 @@ async def preview(view: CurrentView, form: Submitted) -> Response:
 async def upload_poster(
     view: CurrentView, poster_file: UploadFile, images: Service[ProductImageService]
 ) -> Response:
-    with errors_on("poster_file", InvalidProductImage):
+    with errors_on("poster_file", BadImage):
         poster = await images.save(view.tenant_id, await poster_file.read())
     return view.fragment("console/broadcasts/poster.html", poster=poster)
 

@@ -7,11 +7,11 @@ from starlette.datastructures import FormData, UploadFile
 from commerce_agent.domain.entities.product import MAX_IMAGES
 from commerce_agent.domain.services.imports.cells import read_grams
 from commerce_agent.domain.value_objects.catalogue.prices import MAX_QUANTITY_PRICES, QuantityPrice
-from gateway.application.services.product_images import InvalidProductImage
 from gateway.interface.console.forms import FieldError, errors_on, parse_count, parse_money
 from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
 from shared.kernel.money import Money
+from shared.media.conversion import BadImage
 
 
 def text_in(fields: FormData, name: str) -> str:
@@ -59,6 +59,6 @@ async def store_photos(
     files = [photo for photo in photos if isinstance(photo, UploadFile) and photo.filename]
     if files and existing + len(files) > MAX_IMAGES:
         raise FieldError(field, _("A product can have %(count)s photos.", count=MAX_IMAGES))
-    with errors_on(field, InvalidProductImage):
+    with errors_on(field, BadImage):
         paths = [await view.pictures.save(view.tenant_id, await f.read()) for f in files]
     return list(dict.fromkeys(paths))

@@ -26,7 +26,6 @@ from commerce_agent.domain.value_objects.payments import (
     PaymentSettings,
 )
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.application.services.product_images import InvalidProductImage
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
@@ -37,6 +36,7 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.money import Money
+from shared.media.conversion import BadImage
 from shared.persistence.unit_of_work import all_or_nothing
 
 router = console_router(
@@ -159,7 +159,7 @@ async def _qris_image(view: View, form: MethodsForm) -> str:
     if upload is None or isinstance(upload, str) or not upload.filename:
         return (await view.payment_settings.get(view.tenant_id)).qris_image
     view.caller.require_confirmation()
-    with errors_on("qris_image", InvalidProductImage):
+    with errors_on("qris_image", BadImage):
         return await view.pictures.save(view.tenant_id, await upload.read())
 
 

@@ -203,7 +203,7 @@ async def add_product_image(
     """Add an image to a product.
 
     The request body is the file. PATCH the product's `images` to reorder or remove images. Returns
-    422 `bad_picture` unless the file is a JPEG, PNG or WebP image.
+    422 `bad_picture` unless the file is a JPEG, PNG, WebP or GIF image.
     """
     product = await pictures.add(tenant, product_id, await request.body())
     set_etag(response, product.version)

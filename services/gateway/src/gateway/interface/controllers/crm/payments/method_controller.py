@@ -182,7 +182,7 @@ async def set_qris_image(
 ) -> PaymentMethodsResponse:
     """Store the shop's static QRIS code. The request body is the file.
 
-    Returns 422 `bad_picture` unless the file is a JPEG, PNG or WebP image, and 403
+    Returns 422 `bad_picture` unless the file is a JPEG, PNG, WebP or GIF image, and 403
     `confirmation_required` to a session.
     """
     (await current_caller(request)).require_confirmation()

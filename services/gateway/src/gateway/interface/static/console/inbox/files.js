@@ -34,7 +34,7 @@ export async function sendFiles(url, caption, enqueue) {
 
 function add(picked) {
   for (const file of picked) {
-    if (file.size > MAX_BYTES)
+    if (file.size > MAX_BYTES && !file.type.startsWith("image/"))
       toast(t("%(name)s is larger than 16 MB.", { name: file.name }), { error: true });
     else if (!file.size) toast(t("%(name)s is empty.", { name: file.name }), { error: true });
     else $("files").append(chip(file));

@@ -2,6 +2,7 @@
 
 import { t } from "../shell/i18n.js";
 import { whileBusy } from "../shell/ready.js";
+import { upload } from "../shell/uploads.js";
 
 export const $ = (id) => document.getElementById(id);
 export const chatUrl = () => $("conversation")?.dataset.url;
@@ -27,7 +28,8 @@ export async function request(url, options = {}) {
   };
   let response, text;
   try {
-    response = await whileBusy(fetch(url, { ...options, headers }));
+    const send = options.body instanceof File ? upload : fetch;
+    response = await whileBusy(send(url, { ...options, headers }));
     text = await whileBusy(response.text());
   } catch {
     throw new Error(t("No connection. Check it and try again."));

@@ -1,6 +1,5 @@
-// The catalogue's forms: prices and stock in a grid, and photos made small before they are sent.
+// The catalogue's forms: prices and stock in a grid, and the photos of its rows.
 
-const MAX_SIDE = 1600;
 const MODES = { add: "+#", subtract: "−#", add_percent: "+#%", subtract_percent: "−#%" };
 
 // An empty cell shows the value that it will get: its row's, the one for all, or its current one.
@@ -45,41 +44,7 @@ document.addEventListener("htmx:config:request", ({ detail: { ctx } }) => {
   }
 });
 
-// A phone's photo is too large for WhatsApp, and names the place where it was taken.
-async function shrink(file) {
-  try {
-    const image = await createImageBitmap(file);
-    const scale = Math.min(1, MAX_SIDE / Math.max(image.width, image.height));
-    const canvas = new OffscreenCanvas(
-      Math.ceil(image.width * scale),
-      Math.ceil(image.height * scale),
-    );
-    const context = canvas.getContext("2d");
-    context.fillStyle = "#fff";
-    context.fillRect(0, 0, canvas.width, canvas.height);
-    context.imageSmoothingQuality = "high";
-    context.drawImage(image, 0, 0, canvas.width, canvas.height);
-    return new File(
-      [await canvas.convertToBlob({ type: "image/jpeg", quality: 0.85 })],
-      file.name,
-      { type: "image/jpeg" },
-    );
-  } catch {
-    return file; // the server says what is wrong with it
-  }
-}
-
-document.addEventListener("change", async ({ target: input }) => {
-  if (!input.matches("[data-photos]") || !input.files.length) return;
-  const submit = input.form.querySelector("[type=submit]");
-  submit?.toggleAttribute("disabled", true);
-  const small = new DataTransfer();
-  for (const file of [...input.files]) small.items.add(await shrink(file));
-  input.files = small.files;
-  showPhoto(input);
-  submit?.removeAttribute("disabled");
-  input.form.dispatchEvent(new Event("photos-ready"));
-});
+document.addEventListener("change", ({ target }) => target.files && showPhoto(target));
 
 // A refresh changes only the value attribute, which a field ignores once somebody has typed in it.
 document.addEventListener("region:refreshed", ({ target }) => {

@@ -8,6 +8,7 @@ import { t } from "./i18n.js";
 import "./leaving.js";
 import { startLive } from "./live.js";
 import { refresh } from "./regions.js";
+import "./uploads.js";
 
 const MINUTE = 60000;
 
