@@ -20,7 +20,9 @@ MAX_SIDE: Final = 2560
 _MIN_SHORTER_SIDE: Final = 1080
 """A long image, such as a menu, exceeds `MAX_SIDE` rather than become too narrow to read."""
 MAX_PIXELS: Final = 25_000_000
-"""A larger image takes more than 100 MB to decode, so a process decodes one at a time."""
+"""A larger image is halved at once, since each copy of it takes more than 100 MB."""
+_MAX_CONCURRENT_PIXELS: Final = 7_000_000
+"""A process decodes one larger image at a time, which bounds its memory."""
 _MAX_WEBP_PIXELS: Final = 32_000_000
 """The WebP decoder holds four copies of the pixels."""
 _MAX_PNG_BYTES: Final = 1_000_000
@@ -113,7 +115,8 @@ def _decode(data: bytes, side: int | None) -> Image.Image:
         with Image.open(BytesIO(data), formats=_FORMATS) as source:
             size = _fitted(source.size, side)
             source.draft(None, size)  # a large JPEG is decoded at a smaller scale
-            with _decoding_large if source.width * source.height > MAX_PIXELS else nullcontext():
+            is_large = source.width * source.height > _MAX_CONCURRENT_PIXELS
+            with _decoding_large if is_large else nullcontext():
                 image = _as_srgb(source, size)
             # the new image has no other tags, which Pillow could fail to write back
             orientation = source.getexif().get(ExifTags.Base.Orientation)

@@ -2,14 +2,18 @@
 
 from functools import partial
 
+import pytest
+
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.media.folder import MediaFolder
 from tests.support.commerce.agent import ask
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
+from tests.support.images import qr_file
 
 
 def search(query):
@@ -88,3 +92,50 @@ async def test_a_question_given_to_staff_may_be_called_forwarded(open_shop):
     model = ScriptedModel(asks(("ask_staff", {"question": "Ada live music?"})), says(reply))
     async with open_shop(model) as chat_env:
         assert await ask(chat_env, "ada live music?") == [reply]
+
+
+@pytest.mark.parametrize(
+    "reply",
+    [
+        "Ini tabel ukurannya ya, Kak.",
+        "Sudah saya kirim gambar tabel ukurannya, Kak. Size L lingkar dada 104 cm.",
+        "Here is the size chart. I have attached it as an image.",
+    ],
+)
+async def test_an_entrys_image_is_sent_only_when_the_model_chooses(open_shop, tmp_path, reply):
+    show = asks(("search_knowledge", {"query": "tabel ukuran", "send_image": True}))
+    model = ScriptedModel(search("ukuran"), says("Lingkar dada 104 cm."), show, says(reply))
+    async with open_shop(model) as chat_env:
+        uow = partial(SqlUnitOfWork, chat_env.work.database)
+        entry = await KnowledgeService(uow, MediaFolder(tmp_path)).add(
+            chat_env.tenant,
+            title="Tabel ukuran",
+            text="Size L lingkar dada 104 cm.",
+            image=qr_file("RGB PNG"),
+        )
+
+        await ask(chat_env, "ukuran L berapa?")
+        await ask(chat_env, "boleh lihat tabelnya?")
+
+        sent = await chat_env.db.fetch("SELECT body, media->>'path' FROM sends ORDER BY seq")
+        assert [*map(tuple, sent)] == [("Lingkar dada 104 cm.", None), (reply, entry.image)]
+        assert '"image":"not sent"' in model.calls[1][-1].text
+        reply_id = await chat_env.db.fetchval("SELECT reply_id FROM sends WHERE body = $1", reply)
+        queries = SqlConversationQueries(chat_env.work.database)
+        [source] = (await queries.get_turn(chat_env.tenant, reply_id)).sources
+        assert source.entry_id == entry.id
+
+
+async def test_an_entrys_image_file_is_removed_with_it(open_shop, tmp_path):
+    async with open_shop(ScriptedModel(), media_dir=tmp_path) as chat_env:
+        media, tenant = MediaFolder(tmp_path), chat_env.tenant
+        entries = KnowledgeService(partial(SqlUnitOfWork, chat_env.work.database), media)
+        entry = await entries.add(tenant, title="Menu", text="Menu", image=qr_file("RGB PNG"))
+
+        entry = await entries.change(tenant, entry.id, image=qr_file("RGB JPEG"))
+        await chat_env.drain()
+        assert [*await media.list_sizes(str(tenant))] == [entry.image]
+
+        await entries.remove(tenant, entry.id)
+        await chat_env.drain()
+        assert await media.list_sizes(str(tenant)) == {}

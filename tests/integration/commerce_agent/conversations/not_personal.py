@@ -63,7 +63,7 @@ COLUMNS = {
     "embeddings": "corpus model digest",
     "image_features": "path keypoints thumbnail",
     "import_changes": "name before after",
-    "knowledge_entries": "title text source error warnings",
+    "knowledge_entries": "title text source error warnings image",
     "knowledge_passages": "text",
     "knowledge_terms": "term",
     "knowledge_uploads": "content",

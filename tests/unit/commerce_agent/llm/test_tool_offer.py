@@ -46,6 +46,9 @@ def test_a_feature_adds_its_tools(changes: dict[str, Any], added: set[str]) -> N
 
 def test_arguments_need_their_feature() -> None:
     assert not {"voucher", "courier"} & offer()["quote_total"].keys()
+    assert "send_image" not in offer()["search_knowledge"]
+    with_images = offer(features=ShopFeatures(has_knowledge_images=True))
+    assert "send_image" in with_images["search_knowledge"]
     assert "voucher" in offer(features=ShopFeatures(has_vouchers=True))["quote_total"]
 
 

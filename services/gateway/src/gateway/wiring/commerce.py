@@ -97,7 +97,7 @@ def build_knowledge(resources: Resources) -> KnowledgeServices:
     database = resources.database
     uow = partial(SqlUnitOfWork, database)
     return KnowledgeServices(
-        entries=KnowledgeService(uow),
+        entries=KnowledgeService(uow, resources.media),
         queries=SqlKnowledgeQueries(database),
         search=KnowledgeSearch(SqlKnowledgeIndex(database), resources.semantic),
         documents=DocumentService(uow),

@@ -27,16 +27,18 @@ class KnowledgeTools:
     search: KnowledgeSearch | None = None
     questions: QuestionService | None = None
 
-    async def search_knowledge(self, context: AgentContext, *, query: str) -> ToolOutcome | None:
+    async def search_knowledge(
+        self, context: AgentContext, *, query: str, send_image: bool = False
+    ) -> ToolOutcome | None:
         """Return the relevant passages. A question that has none is passed on to staff."""
         earlier = context.written.removesuffix(context.said)
         if safety.is_safety_question(query, earlier=earlier) and safety.is_safety_question(
             context.said, earlier=earlier
         ):
-            return await self._search_safety(context, query, earlier)
+            return await self._search_safety(context, query, earlier, send_image)
         hits = await self._search(context, query, MAX_PASSAGES)
         if relevant := [hit for hit in hits if hit.relevant]:
-            return _outcome(relevant)
+            return _outcome(relevant, send_image)
         if not (topic_of(query) and safety.is_question(f"{context.said}\n{query}")):
             return _outcome([], related=hits)
         note = _UNLESS_RELATED if hits else _STAFF_ASKED
@@ -49,7 +51,7 @@ class KnowledgeTools:
         return await self._ask(context, question, ToolOutcome(result=result))
 
     async def _search_safety(
-        self, context: AgentContext, query: str, earlier: str
+        self, context: AgentContext, query: str, earlier: str, send_image: bool
     ) -> ToolOutcome | None:
         """Accept only passages that mention everything that the customer asked about."""
         subject = safety.safety_subject(query, earlier=earlier)
@@ -60,7 +62,7 @@ class KnowledgeTools:
         ]
         if sources:
             return _outcome(
-                sources[:MAX_PASSAGES], note="Say only what these say. Promise nothing."
+                sources[:MAX_PASSAGES], send_image, note="Say only what these say. Promise nothing."
             )
         outcome = _outcome([], related=(), **{NEEDS_PERSON: True})
         return await self._ask(context, query, outcome, with_note=False)
@@ -87,18 +89,29 @@ class KnowledgeTools:
 
 
 def _outcome(
-    passages: Sequence[KnowledgeHit], /, *, related: Sequence[KnowledgeHit] = (), **more: Any
+    passages: Sequence[KnowledgeHit],
+    send_image: bool = False,
+    /,
+    *,
+    related: Sequence[KnowledgeHit] = (),
+    **more: Any,
 ) -> ToolOutcome:
-    data = {"found": bool(passages), "passages": _shown(passages)}
+    sent = next((hit.image for hit in passages if send_image and hit.image), None)
+    data = {"found": bool(passages), "passages": _shown(passages, sent)}
     if related:
         data["related"] = _shown(related)
     hits = (*passages, *related)
     return ToolOutcome(
         result=as_result(data | more),
+        images=(sent,) if sent else (),
         facts=tuple(Fact(FactKind.SOURCE, str(hit.entry_id)) for hit in hits),
         known=TurnFacts(knowledge=tuple(f"{hit.title}\n{hit.text}" for hit in hits)),
     )
 
 
-def _shown(hits: Sequence[KnowledgeHit]) -> list[dict[str, str]]:
-    return [{"title": hit.title, "text": hit.text} for hit in hits]
+def _shown(hits: Sequence[KnowledgeHit], sent: str | None = None) -> list[dict[str, str]]:
+    return [
+        {"title": hit.title, "text": hit.text}
+        | ({"image": "sent with reply" if hit.image == sent else "not sent"} if hit.image else {})
+        for hit in hits
+    ]

@@ -20,6 +20,7 @@ class StoredPassage:
     title: str
     source: str
     text: str
+    image: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

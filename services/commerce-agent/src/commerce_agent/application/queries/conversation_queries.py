@@ -46,7 +46,8 @@ def sources_of(tool_steps: Iterable[tuple[Mapping[str, Any], str | None]]) -> li
             continue
         shown = orjson.loads(result or body["result"])
         for entry_id, passage in zip(ids, shown.get("related") or shown["passages"], strict=True):
-            sources[SourceRow(entry_id=UUID(entry_id), relevant=shown["found"], **passage)] = None
+            texts = {"title": passage["title"], "text": passage["text"]}
+            sources[SourceRow(entry_id=UUID(entry_id), relevant=shown["found"], **texts)] = None
     return list(sources)
 
 

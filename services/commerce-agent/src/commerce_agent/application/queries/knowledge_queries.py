@@ -19,6 +19,7 @@ class EntryRow:
     status: EntryStatus
     error: str | None
     warnings: tuple[ReadWarning, ...] = ()
+    image: str | None = None
     updated_at: datetime
     version: int
 

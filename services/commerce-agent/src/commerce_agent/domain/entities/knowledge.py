@@ -104,6 +104,8 @@ class KnowledgeEntry(Aggregate):
     """The `ReadFailure` of the last attempt to read the source."""
     warnings: tuple[ReadWarning, ...] = ()
     """They last until the text is changed."""
+    image: str | None = None
+    """The media path of an image that the agent may send. The file belongs to this entry."""
     updated_at: datetime
     version: int = 1
 

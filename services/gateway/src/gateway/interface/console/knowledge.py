@@ -17,12 +17,13 @@ from commerce_agent.domain.value_objects.knowledge import (
     UnreadableDocument,
 )
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, FormModel, Search, done
+from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import after_step
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _
 from shared.kernel import limits
+from shared.media.conversion import BadImage
 
 router = console_router("/console/knowledge", Scope.KNOWLEDGE_READ)
 
@@ -87,6 +88,14 @@ class EntryForm(FormModel):
     text: str
     kind: EntryKind = EntryKind.TEXT
     version: int | None = None
+    image: UploadFile | str | None = None
+    remove_image: bool = False
+
+    async def read_image(self) -> bytes | None:
+        """Return the chosen file. A browser sends empty text or a nameless file for none."""
+        if self.image is None or isinstance(self.image, str) or not self.image.filename:
+            return None
+        return await self.image.read()
 
 
 class PageForm(FormModel):
@@ -118,7 +127,14 @@ async def entries_page(view: CurrentView, q: Search = "", cursor: str | None = N
 async def add_entry(view: CurrentView, form: Annotated[EntryForm, Form()]) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
     kind = EntryKind.QA if form.kind is EntryKind.QA else EntryKind.TEXT
-    await view.knowledge.entries.add(view.tenant_id, title=form.title, text=form.text, kind=kind)
+    with errors_on("image", BadImage):
+        await view.knowledge.entries.add(
+            view.tenant_id,
+            title=form.title,
+            text=form.text,
+            kind=kind,
+            image=await form.read_image(),
+        )
     return done(_("Saved. The AI can use it now."), go_to=after_step(view))
 
 
@@ -192,9 +208,16 @@ async def change_entry(
     view: CurrentView, entry_id: KnowledgeId, form: Annotated[EntryForm, Form()]
 ) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
-    await view.knowledge.entries.change(
-        view.tenant_id, entry_id, title=form.title, text=form.text, expected_version=form.version
-    )
+    with errors_on("image", BadImage):
+        await view.knowledge.entries.change(
+            view.tenant_id,
+            entry_id,
+            title=form.title,
+            text=form.text,
+            image=await form.read_image(),
+            remove_image=form.remove_image,
+            expected_version=form.version,
+        )
     return done(_("Saved. The AI can use it now."), go_to=router.prefix)
 
 

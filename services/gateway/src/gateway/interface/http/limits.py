@@ -24,7 +24,7 @@ _CHAT = re.compile(
     r"/(?:v1/crm/tenants/[^/]+/conversations|simulator/api/tenants/[^/]+/customers)/[^/]+/messages"
 )
 _CONSOLE_FILES = re.compile(r"/console/inbox/[^/]+/files")
-_CONSOLE_UPLOAD = re.compile(r"/console/.+/upload")
+_CONSOLE_UPLOAD = re.compile(r"/console/(?:.+/upload|knowledge(?:/[0-9a-f-]{36})?)")
 _READ_TIMEOUT = timedelta(seconds=20)
 _LARGE_BODY_TIMEOUT_SECONDS = 120.0
 """The read timeout for routes that accept large bodies."""
@@ -99,7 +99,7 @@ def _limit(scope: Scope) -> int:
         return MAX_CHAT_FILE_BYTES
     if _is_sheet(scope) or _CONSOLE_UPLOAD.fullmatch(scope["path"]):
         return MAX_SHEET_BYTES
-    is_image = scope["path"].endswith(("/images", "/qris-image"))
+    is_image = scope["path"].endswith(("/images", "/image", "/qris-image"))
     if scope["path"].startswith("/v1/crm/tenants/") and is_image:
         return MAX_PRODUCT_IMAGE_BYTES
     if scope["path"].startswith("/v1/crm/tenants/") and scope["path"].endswith("/knowledge/files"):

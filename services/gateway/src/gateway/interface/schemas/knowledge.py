@@ -60,6 +60,7 @@ class _Entry(ResponseBody):
     warnings: list[ReadWarning] = Field(
         default=[], description="What the text lacks or may have wrong."
     )
+    image: str | None = Field(default=None, description="A path under `/media/`.")
     updated_at: datetime
     version: int
 

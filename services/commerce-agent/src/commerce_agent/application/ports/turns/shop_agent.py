@@ -70,6 +70,7 @@ class ShopFeatures:
     ai_makes_labels: bool = False
     has_tickets: bool = False
     has_vouchers: bool = False
+    has_knowledge_images: bool = False
     tells_of_restock: bool = False
 
 

@@ -128,6 +128,7 @@ class KnowledgeHit:
     """False if the passage only shares a few words with the query, or is merely the nearest."""
     has_all_words: bool
     """True if it matches every word that says what the query is about."""
+    image: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,6 +171,7 @@ class KnowledgeSearch:
                     relevant=key == nearest
                     or ranking.is_relevant(weights, matched=matched, in_title=in_title),
                     has_all_words=matched.issuperset(weights),
+                    image=passage.image,
                 )
             )
         return hits

@@ -11,10 +11,12 @@ from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from shared.kernel import limits
 
 SEARCH_KNOWLEDGE = "search_knowledge"
+_SEND_IMAGE = "Attach the best match's image (a size chart, a menu) if the customer needs to see it"
 
 
 class SearchKnowledge(ToolArguments):
     query: Annotated[str, Field(min_length=1, max_length=limits.KNOWLEDGE_QUERY)]
+    send_image: Annotated[bool | None, Field(description=_SEND_IMAGE)] = None
 
 
 class AskStaff(ToolArguments):
@@ -25,10 +27,12 @@ def knowledge_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     """Build the knowledge tools, bound to their executors."""
 
     @tool(args_schema=SearchKnowledge)
-    async def search_knowledge(context: AgentContext, query: str) -> ToolOutcome | None:
+    async def search_knowledge(
+        context: AgentContext, query: str, send_image: bool | None = None
+    ) -> ToolOutcome | None:
         """Search the shop's FAQ and documents, in its language. If it finds nothing, it asks staff
         by itself."""
-        return await executors[SEARCH_KNOWLEDGE](context, query=query)
+        return await executors[SEARCH_KNOWLEDGE](context, query=query, send_image=bool(send_image))
 
     @tool(args_schema=AskStaff)
     async def ask_staff(context: AgentContext, question: str) -> ToolOutcome | None:

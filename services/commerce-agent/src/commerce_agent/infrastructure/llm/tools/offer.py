@@ -77,6 +77,8 @@ def _unused(shape: ToolSettings) -> Iterator[str]:
         yield "quote_total.courier"
     if not features.has_vouchers:
         yield "quote_total.voucher"
+    if not features.has_knowledge_images:
+        yield "search_knowledge.send_image"
     if not shape.may_ask_change:
         yield "request_order_change"
     if not shape.may_ask_return:

@@ -64,11 +64,11 @@ _MATCH: Final = Prepared(
 )
 _PASSAGES: Final = Prepared(
     """
-    SELECT k.entry_id, k.position, e.title, e.source, p.text
+    SELECT k.entry_id, k.position, e.title, e.source, e.image, p.text
     FROM unnest(CAST(:entries AS uuid[]), CAST(:positions AS int[])) AS k(entry_id, position),
          LATERAL (SELECT text FROM knowledge_passages WHERE tenant_id = :tenant
                   AND entry_id = k.entry_id AND position = k.position OFFSET 0) AS p,
-         LATERAL (SELECT title, source FROM knowledge_entries
+         LATERAL (SELECT title, source, image FROM knowledge_entries
                   WHERE tenant_id = :tenant AND id = k.entry_id OFFSET 0) AS e
     """
 )
@@ -128,7 +128,7 @@ class SqlKnowledgeIndex:
             rows = await _PASSAGES.fetch(tx.connection, values)
         return {
             (row["entry_id"], row["position"]): StoredPassage(
-                title=row["title"], source=row["source"], text=row["text"]
+                title=row["title"], source=row["source"], text=row["text"], image=row["image"]
             )
             for row in rows
         }

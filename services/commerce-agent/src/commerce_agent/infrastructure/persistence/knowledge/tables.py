@@ -32,12 +32,14 @@ knowledge_entries = Table(
     Column("status", Text, nullable=False, server_default="ready"),
     Column("error", Text),
     Column("warnings", ARRAY(Text), nullable=False, server_default="{}"),
+    Column("image", Text),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     CheckConstraint("kind in ('qa', 'text', 'file', 'page')", name="kind"),
     CheckConstraint("status in ('reading', 'ready', 'failed')", name="status"),
+    Index("ix_knowledge_entries_with_image", "tenant_id", postgresql_where="image IS NOT NULL"),
 )
 
 knowledge_passages = Table(

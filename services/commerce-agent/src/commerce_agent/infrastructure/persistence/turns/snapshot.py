@@ -158,6 +158,8 @@ _LAST_DELIVERY = """
 _FEATURES = """
     ARRAY(SELECT name FROM labels WHERE tenant_id = c.tenant_id AND active ORDER BY name) AS labels,
     EXISTS (SELECT FROM ticket_boards WHERE tenant_id = c.tenant_id) AS has_tickets,
+    EXISTS (SELECT FROM knowledge_entries WHERE tenant_id = c.tenant_id AND image IS NOT NULL)
+        AS has_knowledge_images,
     EXISTS (SELECT FROM vouchers WHERE tenant_id = c.tenant_id) AS has_vouchers
 """
 _SNAPSHOT = Prepared(
@@ -219,6 +221,7 @@ class SqlTurnSnapshotReader(TenantStore):
                 ai_makes_labels=tenant.service.ai_makes_labels,
                 has_tickets=row["has_tickets"],
                 has_vouchers=row["has_vouchers"],
+                has_knowledge_images=row["has_knowledge_images"],
                 tells_of_restock=tenant.follow_ups[FollowUpKind.BACK_IN_STOCK].enabled,
             ),
             background=to_background(row["background"], tenant, row["customer_name"]),

@@ -8,6 +8,7 @@ from pydantic import BeforeValidator
 from commerce_agent.application.services.knowledge.search import MAX_RESULTS
 from commerce_agent.domain.entities.knowledge import EntryKind
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
+from gateway.application.services.product_images import IMAGE_TYPES
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
@@ -182,6 +183,27 @@ async def update_knowledge_entry(
     return KnowledgeResponse.model_validate(entry)
 
 
+@router.put("/{entry_id}/image", responses=errors(409), openapi_extra=file_body(*IMAGE_TYPES))
+async def set_knowledge_image(
+    entry_id: KnowledgeId, request: Request, tenant: Writer, knowledge: Service[KnowledgeServices]
+) -> KnowledgeResponse:
+    """Add or replace the image that the agent may send. The request body is the file.
+
+    Returns 422 `bad_picture` unless the file is a JPEG, PNG, WebP or GIF image.
+    """
+    await knowledge.queries.entry(tenant, entry_id)  # check access before the image
+    entry = await knowledge.entries.change(tenant, entry_id, image=await request.body())
+    return KnowledgeResponse.model_validate(entry)
+
+
+@router.delete("/{entry_id}/image", status_code=204, responses=errors(409))
+async def delete_knowledge_image(
+    entry_id: KnowledgeId, tenant: Writer, knowledge: Service[KnowledgeServices]
+) -> None:
+    """Remove an entry's image."""
+    await knowledge.entries.change(tenant, entry_id, remove_image=True)
+
+
 @router.post("/{entry_id}/refresh", status_code=202, responses=errors(409))
 async def refresh_knowledge_page(
     entry_id: KnowledgeId, tenant: Writer, knowledge: Service[KnowledgeServices]
@@ -194,5 +216,5 @@ async def refresh_knowledge_page(
 async def delete_knowledge_entry(
     entry_id: KnowledgeId, tenant: Writer, knowledge: Service[KnowledgeServices]
 ) -> None:
-    """Delete an entry."""
+    """Delete an entry and its image."""
     await knowledge.entries.remove(tenant, entry_id)
