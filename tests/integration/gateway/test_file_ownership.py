@@ -8,9 +8,8 @@ import pytest_asyncio
 
 from shared.media.folder import MediaFolder
 from tests.support import rows
-from tests.support.gateway.app import a_key, is_problem, running, settings_for
+from tests.support.gateway.app import JPEG, a_key, is_problem, running, settings_for
 
-JPEG = b"\xff\xd8\xff\xe0 a photo"
 VARIANT = {"sku": "K-1", "price": {"amount": 89_000, "currency": "IDR"}}
 MP4 = b"\0\0\0\x18ftypisom" + b"stsd\0\0\0\0\0\0\0\1\0\0\0\x56"
 
