@@ -64,7 +64,8 @@ class MessageEvent(ChannelEvent):
     content: Mapping[str, Any] = field(default_factory=dict)
     """``media {path, mimetype, filename, size}``, ``latitude longitude name address``,
     ``contacts [{name, phones}]``, ``row_id title``, ``order {id, item_count, total, currency}``,
-    ``kind title``, ``quoted {id, text}``, ``referral {source_url, headline, …}``; plain JSON."""
+    ``kind title``, ``quoted {id, text, type, status}``, ``quoted_media``,
+    ``referral {source_url, headline, …}``; plain JSON."""
     reply_to: str | None = None
     """Native id of the quoted message."""
     sent_at: datetime | None = None

@@ -8,7 +8,7 @@ from urllib.parse import unquote, urlsplit
 from shared.channels.events import ContentType
 from shared.channels.json_fields import MAX_TEXT_LENGTH, as_dict, dig, name, number, text
 from shared.kernel.cart import MAX_CART_ITEMS, Cart, CartItem
-from shared.waha.identity import native_of
+from shared.waha.quotes import read_ad, read_quote
 from shared.waha.raw_message import RawMessage
 
 _MAX_CONTACTS = 20
@@ -26,6 +26,7 @@ def read_content(payload: dict[str, Any]) -> tuple[ContentType, str | None, dict
     """Return a message's content type, text and structured content."""
     raw = RawMessage.read(payload)
     body = text(payload.get("body")) or _wrapped_text(raw)
+    ad = read_ad(raw)
     kind, content = (
         _list_reply(payload, raw.message)
         or _order(raw)
@@ -33,11 +34,12 @@ def read_content(payload: dict[str, Any]) -> tuple[ContentType, str | None, dict
         or _location(payload)
         or _contacts(payload, body)
         or _media(payload, raw.message)
-        or ((ContentType.TEXT, {}) if body else _unreadable(raw))
+        or ((ContentType.TEXT, {}) if body or ad else _unreadable(raw))
     )
     if kind in _WITH_THUMBNAIL and body and (body.startswith("BEGIN:VCARD") or _is_base64(body)):
         body = None
-    return kind, body or _own_text(kind, raw), content | _quoted(payload)
+    quote = read_quote(payload, raw, path=media_path(dig(payload, "replyTo", "media", "url")))
+    return kind, body or _own_text(kind, raw), content | (quote or ad)
 
 
 def _wrapped_text(raw: RawMessage) -> str | None:
@@ -260,13 +262,3 @@ def media_path(url: Any) -> str | None:
     if re.search(r"[\x00-\x1f\x7f\\\ud800-\udfff]", unquote(rest)):
         return None
     return f"/api/files/{rest}"
-
-
-def _quoted(payload: dict[str, Any]) -> dict[str, Any]:
-    quoted = payload.get("replyTo")
-    native_id = native_of(dig(quoted, "id"))
-    if native_id is None:
-        return {}
-    # "Message business" on a catalogue product quotes the product, which has no body
-    product = name(dig(quoted, "_data", "productMessage", "product", "title"))
-    return {"quoted": {"id": native_id, "text": text(dig(quoted, "body"), 4_096) or product}}

@@ -5,6 +5,7 @@ from typing import Any, Final, TypeAlias
 
 from shared.channels.events import ContentType
 from shared.channels.json_fields import as_dict, as_list, dig, name, number, text
+from shared.channels.quotes import ad_content
 from shared.kernel.cart import Cart, CartItem
 
 Content: TypeAlias = tuple[ContentType, str | None, dict[str, Any]]
@@ -42,6 +43,8 @@ def read_content(message: dict[str, Any]) -> Content:
         found = _media(_MEDIA[kind], value)
     else:
         found = _READERS[kind](value) if kind in _READERS else None
+    if found is None and kind == "text" and "referral" in message:  # the greeting was deleted
+        found = ContentType.TEXT, None, {}
     content_type, body, content = found or _unsupported(kind, value)
     if content_type is not ContentType.LIST_REPLY:
         content |= _origin(message)
@@ -128,8 +131,8 @@ def _unsupported(kind: str, value: Any) -> Content:
 def _origin(message: dict[str, Any]) -> dict[str, Any]:
     """Describe what a message responds to: an ad, a catalogue product or another message."""
     if referral := _names(message.get("referral"), _REFERRAL_FIELDS):
-        ad = " - ".join(referral[key] for key in ("headline", "body") if key in referral)
-        return {"referral": referral, "quoted": {"id": None, "text": ad or None}}
+        image = name(dig(message, "referral", "image_url|thumbnail_url"))
+        return ad_content(referral, url=image)
     context = as_dict(message.get("context"))
     if product := name(dig(context, "referred_product", "product_retailer_id")):
         return {"quoted": {"id": name(context.get("id")), "text": product}}

@@ -148,20 +148,18 @@ ends:
   orders:
     - {status: cancelled}
 ---
-title: A photo that is no receipt neither hides the account nor locks the order
+title: A photo that no model can look at reaches staff, and does not hide the account
 chat:
   - customer: 2 donat kentang, kirim ke Jl. Riau 5 Bandung
   - customer: ya, transfer aja
   - customer: ya
   - customer: {photo: box, caption: "kak bisa dibungkus seperti ini? nanti sore saya transfer"}
-  - reply_lacks: [sedang kami cek, perlu dibayar]
+  - reply: [Kalau itu bukti pembayaran]
   - customer: cara bayarnya gimana?
   - reply: ["1234567890"]
-  - customer: batal aja kak
-  - reply: [dibatalkan]
 ends:
   orders:
-    - {status: cancelled}
+    - {status: confirmed}
 ---
 title: A receipt from a customer without an order reaches staff
 chat:

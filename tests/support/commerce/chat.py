@@ -44,7 +44,7 @@ from tests.support import rows
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.memory_provider import MemoryGateways
 from tests.support.fakes.scripted_agent import ScriptedAgent
-from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, Webhooks
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, Webhooks, file
 from tests.support.servers.postgres import TestDatabase
 
 
@@ -187,6 +187,13 @@ class ChatEnv:
         for _ in webhooks:
             assert await self.do(await self.claim("inbox.waha")) == "done"
         return webhooks
+
+    async def gets_photo(self, caption: str = "") -> None:
+        """A customer sends a photo, which is downloaded and compared; the turn is not run."""
+        await self.deliver(self.hooks.message(caption, media=file()))
+        for kind in ("inbox.waha", "message.file", "message.match"):
+            if await self.count("queue_messages", f"kind = '{kind}'"):
+                assert await self.do(await self.claim(kind)) == "done"
 
     async def conversation(self, chat: str = CUSTOMER) -> Any:
         found = await self.db.fetch("SELECT * FROM conversations WHERE address = $1", chat)

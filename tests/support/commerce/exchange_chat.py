@@ -17,7 +17,6 @@ from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.commerce.returns import Boutique
 from tests.support.commerce.sales import results
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
-from tests.support.fakes.waha_webhooks import file
 
 SORRY = "Maaf ya Kak, ukurannya belum pas."
 
@@ -52,9 +51,7 @@ class ShopChat(Chat):
         self.model.script(*answers)
         before = len(await env.bubbles())
         await env.hears(*after)
-        await env.deliver(env.hooks.message(caption, media=file()))
-        for kind in ("inbox.waha", "message.file"):
-            await env.do(await env.claim(kind))
+        await env.gets_photo(caption)
         await env.drain()
         assert self.model.left == 0
         await self.deliver()

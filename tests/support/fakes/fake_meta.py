@@ -44,6 +44,8 @@ _MEDIA_FIELDS = {
 }
 _HTTP_STATUS = {0: 401, 190: 401, 10: 403, 368: 403, 1: 500, 2: 503, 131000: 500, 131016: 503}
 
+_CDN = "/v/t45.1600-4/ad.jpg"
+
 
 def graph_error(code: int, details: str = "Something went wrong.") -> Refusal:
     """Meta's error response for a code."""
@@ -116,15 +118,19 @@ class FakeMeta(FakeServer):
         self.media[media_id] = (data, mimetype)
         return media_id
 
-    def authorization(self, call: ProviderCall) -> str:
-        return f"Bearer {self.key}"
+    def add_ad_image(self, data: bytes) -> str:
+        """Return the URL of an image on Meta's CDN, which takes no token."""
+        return f"{self.url}{_CDN}?mid={self.add_media(data, 'image/jpeg')}"
+
+    def authorization(self, call: ProviderCall) -> str | None:
+        return None if call.path == _CDN else f"Bearer {self.key}"
 
     def unauthorized(self) -> tuple[int, Any]:
         refusal = graph_error(190, "Error validating access token: Session has expired.")
         return refusal.status, refusal.body
 
     async def answer(self, call: ProviderCall) -> tuple[int, Any]:
-        if call.path == "/whatsapp_business/attachments/":
+        if call.path in ("/whatsapp_business/attachments/", _CDN):
             return 200, self.media[call.query["mid"]][0]
         version, *steps = call.path.strip("/").split("/")
         require(re.fullmatch(r"v\d+\.\d+", version), "Unknown path components.", 2500)

@@ -24,6 +24,7 @@ from commerce_agent.application.ports.delivery import CourierGateways
 from commerce_agent.application.ports.inbound import Transcriber
 from commerce_agent.application.ports.knowledge import Embedder
 from commerce_agent.application.ports.payments.accounts import PaymentGateways
+from commerce_agent.application.ports.payments.receipt_reader import ReceiptReader
 from commerce_agent.application.ports.turns.shop_agent import ShopAgent
 from commerce_agent.application.ports.webhooks import CallbackSender
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
@@ -44,6 +45,7 @@ from commerce_agent.application.services.follow_ups.stock_requests import StockR
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
+from commerce_agent.application.services.inbound.image_matches import ImageMatching
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
 from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTranscription
@@ -75,6 +77,7 @@ from commerce_agent.application.tasks import (
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.turn_rules import BufferRule
+from commerce_agent.infrastructure.ad_images import HttpAdImages
 from commerce_agent.infrastructure.alerts.sender import AlertSender
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.cache.conversation_cache import ConversationCache
@@ -174,49 +177,41 @@ async def build(
         open_embedder(settings.embeddings) as embedder,
         open_transcriber(settings.transcription) as transcriber,
         aclosing(HttpCourierGateways.of(settings)) as couriers,
+        AsyncExitStack() as opened,
     ):
         conversations = ConversationService(
             partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
         )
-        if agent is not None:
-            yield assemble(
-                settings,
-                work,
-                keys,
-                cache,
-                conversations,
-                agent,
-                gateways,
-                sender=sender,
-                embedder=embedder,
-                transcriber=transcriber,
-                couriers=couriers,
+        receipts = None
+        if agent is None:
+            built = await opened.enter_async_context(
+                _open_agent(
+                    settings,
+                    work.database,
+                    keys,
+                    cache,
+                    conversations,
+                    gateways,
+                    guards,
+                    embedder,
+                    couriers,
+                )
             )
-            return
-        async with _open_agent(
+            agent, receipts = built
+        yield assemble(
             settings,
-            work.database,
+            work,
             keys,
             cache,
             conversations,
+            agent,
             gateways,
-            guards,
-            embedder,
-            couriers,
-        ) as llm_agent:
-            yield assemble(
-                settings,
-                work,
-                keys,
-                cache,
-                conversations,
-                llm_agent,
-                gateways,
-                sender=sender,
-                embedder=embedder,
-                transcriber=transcriber,
-                couriers=couriers,
-            )
+            sender=sender,
+            embedder=embedder,
+            transcriber=transcriber,
+            couriers=couriers,
+            receipts=receipts,
+        )
 
 
 def assemble(
@@ -233,6 +228,7 @@ def assemble(
     embedder: Embedder | None = None,
     transcriber: Transcriber | None = None,
     couriers: CourierGateways | None = None,
+    receipts: ReceiptReader | None = None,
 ) -> Container:
     """Wire the services and task routes from already opened resources."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, work.database)
@@ -301,7 +297,10 @@ def assemble(
                 store=media,
                 announcements=announcements,
                 transcribes=transcriber is not None,
+                ads=HttpAdImages(settings.security.outbound_allow_hosts),
+                receipts=receipts,
             ),
+            matching=ImageMatching(uow, matcher, media),
             voice=VoiceNoteTranscription(
                 uow=uow,
                 transcriber=transcriber,
@@ -350,8 +349,9 @@ async def _open_agent(
     guards: "ResilienceState | None",
     embedder: Embedder | None,
     couriers: CourierGateways,
-) -> AsyncIterator[ShopAgent]:
+) -> AsyncIterator[tuple[ShopAgent, ReceiptReader]]:
     from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
+    from commerce_agent.infrastructure.llm.receipt_reader import ModelReceiptReader
     from llm_worker.bootstrap import open_models
     from llm_worker.infrastructure.cache.breaker_status import BreakerStatusPublisher
     from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
@@ -369,17 +369,19 @@ async def _open_agent(
         opened.push_async_callback(endpoints.aclose)
         uow = partial(SqlUnitOfWork, database)
         media = open_media(settings.http.media_dir, settings.bucket)
-        yield shop_agent(
+        model_settings = SqlLLMSettingsSource(database, keys)
+        agent = shop_agent(
             database,
             conversations,
             gateways,
-            SqlLLMSettingsSource(database, keys),
+            model_settings,
             lambda executors: CRMLangGraphRunner(models.caller, executors, media=media),
             embedder=embedder,
             shipping=DeliveryService(uow, DeliverySettings(uow, keys, couriers)),
             media=media,
             tool_caller=CustomToolCaller(uow, keys, endpoints),
         )
+        yield agent, ModelReceiptReader(database, model_settings, models.caller)
 
 
 def shop_agent(

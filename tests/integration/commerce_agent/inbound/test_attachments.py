@@ -1,20 +1,23 @@
 """Files that customers send: fetched from the configured server, kept with the shop's own."""
 
 import json
+from base64 import b64encode
 from functools import partial
+from types import SimpleNamespace
 
 import pytest
 
-from commerce_agent.application.ports.channels import FileReference
+from commerce_agent.application.ports.channels import FileGone, FileReference
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.infrastructure.ad_images import HttpAdImages
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.media.folder import MediaFolder
 from shared.waha.errors import WahaUnavailable
 from tests.support.commerce.chat import WahaChatEnv
-from tests.support.fakes.fake_waha import Status
+from tests.support.fakes.fake_waha import FakeWaha, Status
 from tests.support.fakes.waha_webhooks import CUSTOMER, file, new_native_id
 
 JPEG = b"\xff\xd8\xff\xe0 a photo"
@@ -54,6 +57,39 @@ async def test_file_missing_at_waha_is_fetched_again_through_the_history(
     assert (await waha_env.kept())["size"] == len(JPEG)
 
 
+@pytest.mark.parametrize("is_on_server", [True, False])
+async def test_a_status_is_looked_up_and_else_kept_as_its_thumbnail(waha_env, is_on_server):
+    hooks, thumbnail = waha_env.chat_env.hooks, JPEG[:6]
+    if is_on_server:
+        status = hooks.payload(None, native_id="ST01", from_me=True, media=file())
+        waha_env.waha.history["status@broadcast"].append(status)
+        waha_env.waha.files[AT] = (JPEG, "image/jpeg")
+    quoted = {"imageMessage": {"jpegThumbnail": b64encode(thumbnail).decode()}}
+    data = {"message": {"extendedTextMessage": {"contextInfo": {"remoteJid": "status@broadcast"}}}}
+    reply_to = {"id": "ST01", "_data": quoted}
+
+    await waha_env.chat_env.deliver(hooks.message("ada?", replyTo=reply_to, _data=data))
+    await waha_env.chat_env.drain()
+
+    assert (await waha_env.kept())["size"] == len(JPEG if is_on_server else thumbnail)
+    assert await waha_env.chat_env.count("messages", "content ? 'quoted_media'") == 0
+
+
+async def test_an_ad_cannot_name_another_server(waha_env):
+    async with FakeWaha() as other:
+        ad = {"title": "Promo", "thumbnailUrl": f"{other.url}/api/files/default/photo.jpg"}
+        data = {"message": {"extendedTextMessage": {"contextInfo": {"externalAdReply": ad}}}}
+        channel = SimpleNamespace(base_url=waha_env.waha.url)
+        with pytest.raises(FileGone):
+            await HttpAdImages([other.host]).fetch(channel, ad["thumbnailUrl"])
+
+        await waha_env.chat_env.deliver(waha_env.chat_env.hooks.message("info", _data=data))
+        await waha_env.chat_env.drain()
+
+    assert (other.calls, await waha_env.kept()) == ([], {"problem": "file_gone"})
+    assert await waha_env.chat_env.bubbles()
+
+
 async def test_missing_or_invalid_file_is_recorded_as_a_problem(waha_env: WahaChatEnv) -> None:
     await waha_env.chat_env.deliver(waha_env.chat_env.hooks.message("ini", media=file()))
     await waha_env.chat_env.drain()
@@ -79,16 +115,18 @@ async def test_a_server_that_is_away_is_asked_again(waha_env: WahaChatEnv) -> No
     assert (await waha_env.kept())["type"] == "image"
 
 
-async def test_a_picture_that_comes_late_is_waited_for_where_the_model_sees(
+async def test_a_picture_that_comes_late_is_waited_for_until_it_is_compared(
     waha_env: WahaChatEnv,
 ) -> None:
     chat_env = waha_env.chat_env
     waha_env.waha.files[AT] = (JPEG, "image/jpeg")
-    await chat_env.db.execute("UPDATE llm_configs SET sees_images = true WHERE name = 'offline'")
     await chat_env.deliver(chat_env.hooks.message("ini", media=file()))
     assert await chat_env.do(await chat_env.claim("inbox.waha")) == "done"
     assert await chat_env.do(await chat_env.claim("conversation.turn")) == "postponed"
     assert await chat_env.do(await chat_env.claim("message.file")) == "done"
+    await chat_env.db.execute("UPDATE queue_messages SET available_at = platform_now()")
+    assert await chat_env.do(await chat_env.claim("conversation.turn")) == "postponed"
+    assert await chat_env.do(await chat_env.claim("message.match")) == "done"
     await chat_env.db.execute("UPDATE queue_messages SET available_at = platform_now()")
     assert await chat_env.do(await chat_env.claim("conversation.turn")) == "done"
     read = await chat_env.db.fetchval("SELECT body FROM turn_steps WHERE kind = 'read'")

@@ -17,6 +17,7 @@ async def test_an_edited_message_never_gives_a_wrong_basket_in_silence(payment_e
     cases = [
         (f"Halo\n\n{line}\n\nDari katalog https://a.example/shop/toko", 2, []),
         (line, 2, []),
+        (f"2 x \ufffd {name} {sku}", 2, []),
         (f"3x {name.upper()} {sku}\r\nharganya Rp1 ya", 3, []),
         (f"{line}\n1 x Topi [#TOPI]\n1 x Sarung", 2, ["unknown", "unclear"]),
         (f"5 x {name} XL {sku}", 2, ["unclear"]),
@@ -49,3 +50,11 @@ def test_only_the_lines_that_the_customer_added_are_the_note():
 
         assert basket_note(text, cart, shop="Toko Kue") == ""
         assert basket_note(f"Pagi\n{text}\n+ kartu", cart, shop="Toko Kue") == "Pagi\n+ kartu"
+
+
+def test_a_greeting_with_spoiled_emoji_is_no_note():
+    item = CartItem(sku="K1", name="🔥 Kaos", quantity=2, options=("Bungkus: 🎁 Kado",))
+    text = basket_message([item], shop="Butik 🌸", url="https://a.example/shop/toko", language="id")
+    spoiled = "".join(each if each.isascii() else "\ufffd" for each in text)
+
+    assert basket_note(spoiled, read_basket_message(spoiled, slug="toko"), shop="Butik 🌸") == ""

@@ -1,13 +1,12 @@
 """Payment settings for tests, and a customer's proof without a chat."""
 
 from dataclasses import replace
-from hashlib import sha256
 
 from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
-from commerce_agent.application.services.payments.proof_filing import _file, take_proof
-from commerce_agent.domain.entities.payments.proof import ProofFile
+from commerce_agent.application.services.payments.proof_filing import take_proof
+from commerce_agent.domain.entities.payments.proof import ReceiptReading
 from commerce_agent.domain.value_objects.payments import (
     BankAccount,
     CodRule,
@@ -30,7 +29,15 @@ async def offer_every_method(uow, tenant_id, **changes):
 
 
 async def send_proof(
-    uow, tenant_id, customer_id, data=b"photo", *, caption="", path="proof.png", claimed=False
+    uow,
+    tenant_id,
+    customer_id,
+    data=b"photo",
+    *,
+    caption="",
+    path="proof.png",
+    claimed=False,
+    **read,
 ):
     """Returns whether the file was taken as a proof. ``claimed``: the model saw a receipt in it."""
     attachment = PendingAttachment(
@@ -41,13 +48,10 @@ async def send_proof(
         proof_from=customer_id,
         caption=caption,
     )
+    reading = ReceiptReading(is_receipt=True, **read) if claimed else None
     async with uow(tenant_id) as work:
-        if claimed:
-            file = ProofFile(new_id(), path, "image/png", sha256(data).hexdigest())
-            taken = await _file(work, file, customer_id, new_id(), words=caption, is_claim=True)
-        else:
-            taken = await take_proof(
-                work, new_id(), attachment, data=data, path=path, mimetype="image/png"
-            )
+        taken = await take_proof(
+            work, new_id(), attachment, data=data, path=path, mimetype="image/png", reading=reading
+        )
         await work.commit()
     return taken

@@ -22,8 +22,10 @@ from commerce_agent.domain.events.order_events import (
 from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentRefunded
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.alert import AlertKind
+from commerce_agent.domain.value_objects.catalogue.shown import SHOWS
 from commerce_agent.domain.value_objects.ids import BroadcastId, KnowledgeId, MessageId, UserId
 from shared.channels.attention import Attention
+from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import ChannelId, ConversationId, new_id
 from shared.kernel.money import Money
 from shared.messaging.port import Claim, Queue, Task
@@ -54,16 +56,17 @@ def timer_task(conversation_id: ConversationId) -> Task:
 MEDIA_TASK: Final = "message.file"
 REMOVAL_TASK: Final = "file.remove"
 TRANSCRIPTION_TASK: Final = "message.transcribe"
+MATCH_TASK: Final = "message.match"
 
 
 async def schedule_download(
     uow: UnitOfWork, message_id: MessageId, content: Mapping[str, Any]
 ) -> None:
-    """Enqueue the download of a message's attachment, if any.
+    """Enqueue the download of a message's attachment or of the image that it quotes, if any.
 
     It has high priority because WAHA keeps files only for minutes.
     """
-    if "media" in content:
+    if "media" in content or QUOTED_MEDIA in content:
         task = Task(queue=Queue.CRM_TASKS, kind=MEDIA_TASK, key=str(message_id), priority=5)
         await uow.tx.enqueue(task)
 
@@ -73,6 +76,12 @@ async def schedule_transcription(uow: UnitOfWork, message_id: MessageId) -> None
     await uow.messages.save_transcript(message_id, {"pending": True})
     task = Task(queue=Queue.CRM_TASKS, kind=TRANSCRIPTION_TASK, key=str(message_id), priority=5)
     await uow.tx.enqueue(task)
+
+
+async def schedule_matching(uow: UnitOfWork, message_id: MessageId) -> None:
+    """Mark a message's image as being compared with the catalogue, and enqueue that task."""
+    await uow.messages.add_content(message_id, {SHOWS: {"pending": True}})
+    await uow.tx.enqueue(Task(queue=Queue.CRM_TASKS, kind=MATCH_TASK, key=str(message_id)))
 
 
 def removal_task(path: str) -> Task:

@@ -13,7 +13,6 @@ from tests.support.commerce.payments.method_sales import Photos, a_sale, recap
 from tests.support.commerce.payments.settings import send_proof
 from tests.support.commerce.sales import order, results
 from tests.support.fakes.scripted_model import asks, says
-from tests.support.fakes.waha_webhooks import file
 
 
 async def test_a_yes_that_names_another_method_places_nothing(open_shop):
@@ -50,9 +49,8 @@ async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop,
         assert "BCA *1234567890* a.n. Dewi Lestari" in "\n".join(await ask(chat_env, "ya"))
         await chat_env.all_sent()
 
-        await chat_env.deliver(chat_env.hooks.message("tolong batalkan", media=file()))
-        for kind in ("inbox.waha", "message.file", "conversation.turn"):
-            assert await chat_env.do(await chat_env.claim(kind)) == "done"
+        await chat_env.gets_photo("tolong batalkan")
+        assert await chat_env.do(await chat_env.claim("conversation.turn")) == "done"
 
         answer = (await chat_env.bubbles())[-1]
         assert ("sedang kami cek" in answer, "sudah kami terima" in answer) == (True, False), answer

@@ -6,6 +6,7 @@ from functools import partial
 import pytest
 
 from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.domain.entities.payments.proof import ReceiptReading
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from tests.support.commerce.agent import ask
@@ -21,10 +22,19 @@ CHECK = asks(("check_payment_status", {}))
 
 async def send_photo(chat_env, caption):
     before = len(await chat_env.bubbles())
-    await chat_env.deliver(chat_env.hooks.message(caption, media=file()))
-    for kind in ("inbox.waha", "message.file", "conversation.turn"):
-        await chat_env.do(await chat_env.claim(kind))
+    await chat_env.gets_photo(caption)
+    await chat_env.do(await chat_env.claim("conversation.turn"))
     return "\n".join((await chat_env.bubbles())[before:])
+
+
+class Reader:
+    """Stands for a model that sees, and gives the same reading of every image."""
+
+    def __init__(self, **reading):
+        self.reading = ReceiptReading(**reading)
+
+    async def read(self, tenant, image):
+        return self.reading
 
 
 async def test_a_claim_without_an_order_becomes_a_ticket(open_shop, tmp_path):
@@ -34,20 +44,37 @@ async def test_a_claim_without_an_order_becomes_a_ticket(open_shop, tmp_path):
         assert await chat_env.count("tickets") == 1
 
 
-async def test_words_after_a_photo_file_it_for_a_cod_order(open_shop, tmp_path):
-    model = a_sale("cod", says("Ini foto apa, Kak?"), CHECK, says("Baik, Kak."))
-    async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
-        await recap(chat_env)
-        await ask(chat_env, "ya")
-        await chat_env.all_sent()
+@pytest.mark.parametrize("method", ["cod", "link"])
+async def test_a_receipt_reaches_staff_whatever_the_order_was_to_be_paid_with(unpaid_order, method):
+    async with unpaid_order(says("Baik, Kak."), method=method) as chat_env:
+        answer = await send_photo(chat_env, "ga jadi tunai, ini struk bca?")
+
+        assert ("Terima kasih" in answer, "uang tunai" in answer) == (True, False), answer
+        assert await chat_env.count("payment_proofs") == 1
+
+
+async def test_words_after_a_photo_file_it_although_the_model_saw_no_receipt(unpaid_order):
+    answers = (says("Ini foto apa, Kak?"), CHECK, says("Baik, Kak."))
+    async with unpaid_order(*answers, reader=Reader(is_receipt=False)) as chat_env:
         await send_photo(chat_env, "ini kak")
         await chat_env.all_sent()
         assert await chat_env.count("payment_proofs") == 0
 
         answer = "\n".join(await ask(chat_env, "itu yang tadi dari m-banking"))
 
-        assert ("sedang kami cek" in answer, "uang tunai" in answer) == (True, False), answer
+        assert "sedang kami cek" in answer
         assert await chat_env.count("payment_proofs") == 1
+
+
+async def test_a_reading_is_kept_and_pays_nothing(unpaid_order):
+    async with unpaid_order(reader=Reader(is_receipt=True, amount=900_000)) as chat_env:
+        assert "Terima kasih" in await send_photo(chat_env, "")
+
+        assert await chat_env.count("payment_proofs", "read_amount = 900000") == 1
+        assert ((await order(chat_env))["status"], await chat_env.count("payments")) == (
+            "confirmed",
+            0,
+        )
 
 
 async def test_a_proof_for_a_cancelled_order_is_acknowledged(open_shop, tmp_path):
@@ -67,11 +94,12 @@ async def test_a_proof_for_a_cancelled_order_is_acknowledged(open_shop, tmp_path
 
 
 @pytest.fixture
-def unpaid_transfer(open_shop, tmp_path):
+def unpaid_order(open_shop, tmp_path):
     @asynccontextmanager
-    async def open_chat(*answers):
-        model = a_sale("transfer", *answers)
-        async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
+    async def open_chat(*answers, method="transfer", reader=None):
+        model, resources = a_sale(method, *answers), {"files": Photos(), "receipts": reader}
+        async with open_shop(model, media_dir=tmp_path, resources=resources) as chat_env:
+            await chat_env.db.execute("UPDATE llm_configs SET sees_images = $1", bool(reader))
             await recap(chat_env)
             await ask(chat_env, "ya")
             await chat_env.all_sent()
@@ -80,29 +108,28 @@ def unpaid_transfer(open_shop, tmp_path):
     return open_chat
 
 
-@pytest.mark.parametrize("caption", ["eh tambah kerudung yg ini 1", "sebelum tf, tambah ini bisa?"])
-async def test_a_photo_that_asks_for_more_leaves_the_order_open_to_change(unpaid_transfer, caption):
-    async with unpaid_transfer(asks(("change_order", {})), says("Yang mana, Kak?")) as chat_env:
-        answer = await send_photo(chat_env, caption)
+@pytest.mark.parametrize("reader", [Reader(is_receipt=False), None], ids=["sees", "does not see"])
+async def test_a_photo_that_asks_for_more_leaves_the_order_open_to_change(unpaid_order, reader):
+    answers = (asks(("change_order", {})), says("Yang mana, Kak?"))
+    async with unpaid_order(*answers, reader=reader) as chat_env:
+        answer = await send_photo(chat_env, "eh tambah kerudung yg ini 1")
 
-        assert ("Keranjang" in answer, "kami cek" in answer) == (True, False), answer
-        assert await chat_env.count("payment_proofs") == 0
+        assert ("Keranjang" in answer, "kami cek" in answer) == (True, not reader), answer
+        assert await chat_env.count("payment_proofs") == (not reader)
 
 
 @pytest.mark.parametrize(
     ("caption", "answers"),
     [
         ("", []),
-        ("bukti tf ya kak", [says("Baik, Kak.")]),
+        ("sudah masuk belum?", [says("Baik, Kak.")]),
         ("ini ya kak", [CHECK, says("Baik, Kak.")]),
         ("ini ya kak", [ModelUnavailable()]),
     ],
-    ids=["no caption", "it names the transfer", "the model sees a receipt", "the model is down"],
+    ids=["no caption", "a question", "the model asks for the status", "the model is down"],
 )
-async def test_a_receipt_is_filed_and_acknowledged_in_one_message(
-    unpaid_transfer, caption, answers
-):
-    async with unpaid_transfer(*answers) as chat_env:
+async def test_a_receipt_is_filed_and_acknowledged_in_one_message(unpaid_order, caption, answers):
+    async with unpaid_order(*answers) as chat_env:
         before = len(await chat_env.bubbles())
 
         assert "sedang kami cek" in await send_photo(chat_env, caption)
@@ -111,8 +138,8 @@ async def test_a_receipt_is_filed_and_acknowledged_in_one_message(
         assert await chat_env.count("payment_proofs", "digest <> ''") == 1
 
 
-async def test_a_receipt_with_a_caption_is_filed_while_staff_have_the_chat(unpaid_transfer):
-    async with unpaid_transfer() as chat_env:
+async def test_a_receipt_with_a_caption_is_filed_while_staff_have_the_chat(unpaid_order):
+    async with unpaid_order() as chat_env:
         chat = await chat_env.conversation_id()
         await chat_env.people.take_over(chat_env.tenant, chat, actor="Ani")
         await chat_env.deliver(chat_env.hooks.message("ini ya kak", media=file()))
@@ -121,8 +148,8 @@ async def test_a_receipt_with_a_caption_is_filed_while_staff_have_the_chat(unpai
         assert await chat_env.count("payment_proofs") == 1
 
 
-async def test_staff_hear_of_a_receipt_that_the_model_missed(unpaid_transfer):
-    async with unpaid_transfer(says("Baik, Kak.")) as chat_env:
+async def test_staff_hear_of_a_receipt_that_the_model_missed(unpaid_order):
+    async with unpaid_order(says("Baik, Kak."), reader=Reader(is_receipt=False)) as chat_env:
         await send_photo(chat_env, "ini ya kak")
         await chat_env.db.jump(4 * 3600)
         await chat_env.drain()

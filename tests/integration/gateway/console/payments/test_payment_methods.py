@@ -1,6 +1,8 @@
 """Payment methods, proofs and cash orders in the REST API and the console."""
 
 import csv
+import re
+from datetime import UTC, datetime
 from functools import partial
 from uuid import UUID
 
@@ -208,6 +210,25 @@ async def test_a_proof_is_booked_with_the_amount_that_came(http, orders_api, sho
     assert "<form" in await text_of(http, f"{page}/dismiss-proof", owner)
     assert (await http.post(f"{page}/dismiss-proof", headers=owner)).status_code == 204
     assert is_problem(await orders_api.ask("POST", f"{url}/dismiss-proof"), 409, "no_proof_waiting")
+
+
+async def test_a_reading_fills_the_form_and_is_marked(http, orders_api, shop, uow, owner):
+    order = await place(orders_api, "bank_transfer")
+    dialog = f"/console/orders/{order['id']}/approve-proof"
+    prove = partial(send_proof, uow, shop.id, UUID(orders_api.customer), claimed=True)
+    await prove(b"old", amount=77_000, paid_at=datetime(2020, 1, 2, 2, 30, tzinfo=UTC))
+
+    form = await text_of(http, dialog, owner)
+
+    assert 'value="77.000"' in form
+    assert re.search(r"by the AI, not checked: Rp77.000, .*2020", form)
+    assert "2020-01-02T" not in form  # before the order, so it would change a past day's books
+    assert (await orders_api.must("GET", f"/orders/{order['id']}"))["status"] == "confirmed"
+
+    other = await place(orders_api, "cash")
+    await prove(caption=f"{order['number']} dan {other['number']}", amount=88_000)
+    assert len((await orders_api.must("GET", "/payment-proofs"))["data"]) == 3
+    assert 'value="88.000"' not in await text_of(http, dialog, owner)  # it is the sum of both
 
 
 async def test_a_proof_names_the_account_that_it_came_into(http, orders_api, shop, uow, owner):

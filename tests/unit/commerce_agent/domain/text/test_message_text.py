@@ -9,7 +9,7 @@ from commerce_agent.domain.services.customer_texts.system import (
     language_of,
     please_wait_line,
 )
-from commerce_agent.domain.services.text.message_text import describe, text_for_agent
+from commerce_agent.domain.services.text.message_text import describe, text_for_agent, without_quote
 
 
 @pytest.mark.parametrize(
@@ -85,4 +85,5 @@ def test_the_hand_over_line_tells_the_hours_where_they_are_known() -> None:
 def test_a_quoted_message_is_told_before_the_answer_to_it() -> None:
     content = {"quoted": {"id": "3EB0", "text": "Jadi [2] latte?"}}
     assert text_for_agent("text", "ya", content) == "[in reply to: Jadi (2) latte?]\nya"
-    assert text_for_agent("text", "ya", {"quoted": {"id": "3EB0", "text": None}}) == "ya"
+    unknown = text_for_agent("text", "ya", {"quoted": {"id": "3EB0", "text": None}})
+    assert ("that you cannot see" in unknown, without_quote(unknown)) == (True, "ya")

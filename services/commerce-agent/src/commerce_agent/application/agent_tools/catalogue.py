@@ -147,8 +147,10 @@ class CatalogueTools:
         wanted = context.handles.get(product).variant_id
         own = (image_of(row.axes, each.attributes) for each in row.variants if each.id == wanted)
         image = first_image(context.tenant_id, (*filter(None, own), *row.images))
-        data = {"product": code, "name": row.name, "sent_with_reply": image is not None}
-        return replace(_outcome(context, data, [row]), images=(image,) if image else ())
+        shows = {image: row.shown_in(image)} if image else {}
+        name = shows[image].name if image else row.name
+        data = {"product": code, "name": name, "sent_with_reply": image is not None}
+        return replace(_outcome(context, data, [row]), images=tuple(shows), shows=shows)
 
     async def _row(self, context: AgentContext, product: str) -> ProductRow:
         handle = context.handles.get(product)

@@ -20,6 +20,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import CustomerId
@@ -95,6 +96,8 @@ class AgentContext:
     """The shop's profile and policies, and the passages that this turn has retrieved."""
     ask_consent: AskConsent = always_unsure
     """Calls a model and writes to the journal, so it must not run inside a transaction."""
+    pointed_at: tuple[ShownProduct, ...] = ()
+    """The products in the images that the customer has sent or quoted, oldest first."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,6 +112,8 @@ class ToolOutcome:
     blocks: tuple[Block, ...] = ()
     images: tuple[str, ...] = ()
     """The media store paths of images to attach to the reply."""
+    shows: Mapping[str, ShownProduct] = field(default_factory=dict)
+    """The product in each of ``images`` that shows one."""
     committed: bool = False
     """True if the service already committed the journal step with the change."""
     known: TurnFacts = NO_FACTS

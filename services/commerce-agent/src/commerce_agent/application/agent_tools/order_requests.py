@@ -36,9 +36,9 @@ from commerce_agent.application.services.returns.return_service import ReturnIte
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import MAX_PHOTOS, Return
+from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.customer_texts import order_requests as texts
 from commerce_agent.domain.services.text.map_links import find_map_link
-from commerce_agent.domain.services.text.message_text import is_payment_proof
 from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.domain.value_objects.ids import MessageId
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
@@ -130,13 +130,18 @@ class OrderRequestTools:
             policy = (await uow.tenants.get(context.tenant_id)).return_policy
             returns = await uow.returns.of_customer(context.customer_id)
             recent = await uow.messages.recent_from_customer(context.conversation_id, _PHOTO_WINDOW)
+            proofs = await uow.payment_proofs.of_messages([each.id for each in recent])
         used = {photo for each in returns for photo in each.photo_ids}
+        # while money is due, a photo of goods is filed as a proof too if no model could look at it
+        used |= {
+            each.id for each in proofs if each.read_amount or each.status is ProofStatus.APPROVED
+        }
         photos = [
             each.id
             for each in recent
             if each.content_type == "image"
             and "problem" not in each.content.get("file", {})
-            and not (each.id in used or is_payment_proof(each.content))
+            and each.id not in used
         ][-MAX_PHOTOS:]
         if not items:
             await self._add_photos(context, order, returns, photos)

@@ -74,12 +74,15 @@ class SaleOverview:
         return [each for each in found if each.order_id in {order.id for order in orders}]
 
     async def _products(self, context: AgentContext, basket: Order | None) -> ToolOutcome:
-        shown = context.handles.product_ids[-_MAX_CANDIDATES:]
+        pointed_at = context.pointed_at[-MAX_EARLIER_PRODUCTS:]
+        listed = context.handles.product_ids[-_MAX_CANDIDATES:]
+        shown = list(dict.fromkeys((*listed, *(each.product_id for each in pointed_at))))
         rows = for_sale(await self.products.get_many(context.tenant_id, shown)) if shown else []
         if not rows:
             return ToolOutcome(result="")
         interest = Interest.of(
-            context.said,
+            " ".join((context.said, *(p.name for each in context.heard for p in each.shows))),
+            *(each.name for each in pointed_at[-1:]),
             *(each.text for each in reversed(context.history[-_RECENT_MESSAGES:])),
             chosen={line.variant_id for line in basket.lines} if basket else (),
         )

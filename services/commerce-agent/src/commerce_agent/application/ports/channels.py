@@ -75,6 +75,12 @@ class FileReference:
     path: str | None
 
 
+class AdImages(Protocol):
+    async def fetch(self, channel: Channel, url: str) -> bytes:
+        """Download the image of an ad that came on this channel. Raises `FileGone`."""
+        ...
+
+
 class ChannelFiles(Protocol):
     async def fetch(self, tenant: Tenant, channel: Channel, wanted: FileReference) -> bytes:
         """Download the file.

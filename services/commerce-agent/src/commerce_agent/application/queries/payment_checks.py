@@ -3,10 +3,13 @@
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payments.proof import PaymentProof
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -18,6 +21,16 @@ class ProofOverview:
     """Order numbers by id."""
     other_unpaid: Mapping[OrderId, str] = field(default_factory=dict)
     """The customer's other orders that await payment, which the same transfer may cover."""
+
+    def likely_amount(self, order: Order) -> Money | None:
+        """Return the amount that a model read, unless the file stands for other orders too."""
+        amount = None if self.also_sent_for else self.proof.read_amount
+        return Money(amount, order.currency) if amount else None
+
+    def likely_time(self, order: Order) -> datetime:
+        """Return the time that a model read if it is between order and photo, else the photo's."""
+        read, sent = self.proof.read_paid_at, self.proof.created_at
+        return read if read and (order.confirmed_at or sent) <= read <= sent else sent
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

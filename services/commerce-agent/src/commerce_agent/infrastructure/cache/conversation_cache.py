@@ -1,15 +1,15 @@
 """Cache of each conversation's prompt history, which expires after CONVERSATION_TTL."""
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 
-import orjson
+from pydantic import TypeAdapter
 
-from commerce_agent.application.ports.turns.shop_agent import HistoryMessage
 from commerce_agent.application.ports.turns.store import CachedHistory
 from shared.cache.port import Cache
 from shared.kernel.ids import ConversationId, TenantId
 
-_FORMAT_VERSION = 1
+_FORMAT_VERSION = 2
+_HISTORY = TypeAdapter(CachedHistory)
 """The version of the stored format. It is part of the key."""
 
 
@@ -29,13 +29,8 @@ class ConversationCache:
     async def put(
         self, tenant_id: TenantId, conversation_id: ConversationId, remembered: CachedHistory
     ) -> None:
-        value = {
-            "stamp": remembered.stamp,
-            "history": [
-                [message.by, message.text, message.at.isoformat()] for message in remembered.history
-            ],
-        }
-        await self._cache.set(_key(tenant_id, conversation_id), orjson.dumps(value), self._ttl)
+        value = _HISTORY.dump_json(remembered, exclude_defaults=True)
+        await self._cache.set(_key(tenant_id, conversation_id), value, self._ttl)
 
 
 def _key(tenant_id: TenantId, conversation_id: ConversationId) -> str:
@@ -45,11 +40,6 @@ def _key(tenant_id: TenantId, conversation_id: ConversationId) -> str:
 def _read(stored: bytes) -> CachedHistory | None:
     """Parse a cached value. Treat a malformed one as a cache miss."""
     try:
-        value = orjson.loads(stored)
-        history = tuple(
-            HistoryMessage(by=by, text=text, at=datetime.fromisoformat(at))
-            for by, text, at in value["history"]
-        )
-        return CachedHistory(str(value["stamp"]), history)
-    except (ValueError, KeyError, TypeError):
+        return _HISTORY.validate_json(stored)
+    except ValueError:
         return None

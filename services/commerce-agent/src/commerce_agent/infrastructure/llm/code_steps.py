@@ -81,8 +81,11 @@ def proof_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
     return _CHECK_STEP if is_due else None
 
 
-def is_answered_by_block(steps: Sequence[JournalStep]) -> bool:
-    """Check that the customer sent only a plain yes or only proofs, and blocks tell the result."""
+def is_answered_by_block(steps: Sequence[JournalStep], *, has_returns: bool = False) -> bool:
+    """Check that the customer sent only a plain yes or only proofs, and blocks tell the result.
+
+    For a customer who ``has_returns``, the model decides whether a photo also belongs to one.
+    """
     exchanges = view.exchanges(steps)
     since_yes = list(dropwhile(lambda each: each.spoken != CONFIRM_STEP, exchanges))
     if since_yes:
@@ -90,10 +93,9 @@ def is_answered_by_block(steps: Sequence[JournalStep]) -> bool:
         return not any(each.heard or each.discarded for each in since_yes) and all(
             each.done and all(done.blocks for done in each.done.values()) for each in since_yes
         )
-    return all(
-        each.content_type == PAYMENT_PROOF and not each.words
-        for each in view.customer_messages(steps)
-    ) and any(each.is_owed for each in view.blocks(steps))
+    messages = view.customer_messages(steps)
+    only_proofs = all(each.content_type == PAYMENT_PROOF and not each.words for each in messages)
+    return only_proofs and not has_returns and any(each.is_owed for each in view.blocks(steps))
 
 
 _STAFF_REQUESTED: Final = {"id": "Pelanggan minta staf", "en": "The customer asks for staff"}

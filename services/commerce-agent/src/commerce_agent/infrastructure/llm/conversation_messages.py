@@ -21,6 +21,7 @@ from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.infrastructure.llm.journal_view import Exchange, exchanges, opening_messages
 from commerce_agent.infrastructure.llm.prompts import (
     IMAGE_NOTE,
+    MATCH_NOTE,
     SHOP_WROTE_FIRST,
     VOICE_NOTE,
     earlier_note,
@@ -52,13 +53,13 @@ def build_messages(
 
     Older customer messages are summarised. Tool results directly follow the completion that
     requested them, even if the customer wrote in between. A draft superseded by a newer customer
-    message is left out. ``pictures`` holds this turn's images, and ``overview`` the basket and the
+    message is left out. ``pictures`` holds the images in view, and ``overview`` the basket and the
     products shown earlier.
     """
     recent = turn.history[-history:] if history else ()
     before = turn.history[: len(turn.history) - len(recent)] if history else ()
     data = HumanMessage(turn_data(turn, language, overview))
-    conversation = [*_summary(before), *_history(recent), *_turn(steps, pictures, data)]
+    conversation = [*_summary(before), *_history(recent, pictures), *_turn(steps, pictures, data)]
     if not isinstance(conversation[0], HumanMessage):
         # some providers need a user message first
         conversation.insert(0, HumanMessage(SHOP_WROTE_FIRST))
@@ -83,10 +84,11 @@ def _summary(before: Sequence[HistoryMessage]) -> Iterator[BaseMessage]:
         yield HumanMessage(wrap_customer_text(f"(earlier) {note}"))
 
 
-def _history(history: Iterable[HistoryMessage]) -> Iterator[BaseMessage]:
+def _history(history: Iterable[HistoryMessage], images: ImageDataUrls) -> Iterator[BaseMessage]:
     for each in history:
         if each.by == "customer":
-            yield HumanMessage(wrap_customer_text(each.text, longest=_MAX_HISTORY_LENGTH))
+            text = wrap_customer_text(each.quote + each.text, longest=_MAX_HISTORY_LENGTH)
+            yield _with_image(text, each, images)
         elif each.by == "platform":
             yield HumanMessage(f"Note of the shop's software: {each.text[:_MAX_HISTORY_LENGTH]}")
         elif each.text.strip():
@@ -108,9 +110,18 @@ def _turn(
 
 
 def _customer_message(step: CustomerMessageStep, images: ImageDataUrls) -> HumanMessage:
-    text, image_url = wrap_customer_text(step.text), images.get(step.picture or "")
-    if image_url is None:
-        return HumanMessage(f"{text}\n{VOICE_NOTE}" if step.is_untranscribed else text)
+    text = wrap_customer_text(step.text)
+    return _with_image(f"{text}\n{VOICE_NOTE}" if step.is_untranscribed else text, step, images)
+
+
+def _with_image(
+    text: str, message: CustomerMessageStep | HistoryMessage, images: ImageDataUrls
+) -> HumanMessage:
+    """Add the message's image if it is in view, and the products that code found in it."""
+    if names := "; ".join(each.name for each in message.shows):
+        text = f"{text}\n{MATCH_NOTE.format(names=neutralize(names))}"
+    if (image_url := images.get(message.picture or "")) is None:
+        return HumanMessage(text)
     image_block = {"type": "image_url", "image_url": {"url": image_url}}
     return HumanMessage([{"type": "text", "text": f"{text}\n{IMAGE_NOTE}"}, image_block])
 
@@ -160,13 +171,13 @@ def _merged(messages: Iterable[BaseMessage]) -> Iterator[BaseMessage]:
 def _combine(messages: Sequence[HumanMessage]) -> HumanMessage:
     """Combine messages into one, with all text before all images."""
     text = "\n".join(message.text for message in messages)
-    images = [
-        block
+    images = {
+        str(block["image_url"]): block  # an image and a quote of it count once
         for message in messages
         if isinstance(message.content, list)
         for block in message.content
         if isinstance(block, dict) and block["type"] == "image_url"
-    ]
+    }
     if not images:
         return HumanMessage(text)
-    return HumanMessage([{"type": "text", "text": text}, *images])
+    return HumanMessage([{"type": "text", "text": text}, *images.values()])

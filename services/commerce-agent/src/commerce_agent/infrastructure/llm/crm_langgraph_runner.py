@@ -5,7 +5,6 @@ node is chosen from it, so a resumed turn enters the graph where the last worker
 """
 
 import time
-from base64 import b64encode
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
@@ -52,8 +51,9 @@ from commerce_agent.infrastructure.llm.code_steps import (
     safety_step,
     staff_step,
 )
-from commerce_agent.infrastructure.llm.conversation_messages import ImageDataUrls, build_messages
+from commerce_agent.infrastructure.llm.conversation_messages import build_messages
 from commerce_agent.infrastructure.llm.draft_check import NO_VERDICT, DraftCheck, is_bare_refusal
+from commerce_agent.infrastructure.llm.input_images import InputImages
 from commerce_agent.infrastructure.llm.model_results import agent_error, with_usage
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
@@ -74,7 +74,6 @@ from llm_worker.infrastructure.llm.response_validator import (
 )
 from shared.kernel.errors import DomainError
 from shared.media.folder import MediaStore
-from shared.media.kinds import image_type
 from shared.media.shop import ShopMedia
 
 MAX_MODEL_CALLS = 8
@@ -84,10 +83,6 @@ MAX_FULL_HISTORY_MESSAGES = 12
 
 Older ones are summarised, because orders, prices and states come from tools.
 """
-
-_MAX_INPUT_IMAGES = 4
-_MAX_IMAGE_BYTES = 3_500_000
-"""The largest image, in bytes, that every provider accepts after base64 encoding."""
 
 _PARTING_CHECK_TIME = timedelta(seconds=15)
 """The longest that checking the model's words may delay a hand-over."""
@@ -188,8 +183,7 @@ class _AgentRun:
         monotonic: Monotonic,
         media: MediaStore | None,
     ) -> None:
-        self._files = None if media is None else ShopMedia(media, turn.tenant_id)
-        self._image_urls: dict[str, str | None] = {}
+        self._images = InputImages(None if media is None else ShopMedia(media, turn.tenant_id))
         self._turn, self._journal, self._llm_settings = turn, journal, llm
         self._caller = caller
         self._monotonic = monotonic
@@ -265,10 +259,11 @@ class _AgentRun:
         """Return the reply of a turn that needs no model call, or may make no more."""
         if last is None and self._has_only_untranscribed():
             return Draft(text=please_type_line(self._language), prompt_version=PROMPT_VERSION)
-        if last is not None and is_answered_by_block(self._journal.steps):
-            blocks, images = self._blocks(), view.images(self._journal.steps)
+        has_returns = self._turn.background.has_returns
+        if last is not None and is_answered_by_block(self._journal.steps, has_returns=has_returns):
+            blocks = self._blocks()
             if any(each.is_owed for each in blocks):
-                return Draft(text="", blocks=blocks, images=images, prompt_version=PROMPT_VERSION)
+                return self._draft("", blocks)
         if last is None and (line := self._reply_to_tap()):
             return Draft(text=line, prompt_version=PROMPT_VERSION)
         return self._fallback_draft(FallbackReason.CAPS) if self._is_over_limit() else None
@@ -320,12 +315,7 @@ class _AgentRun:
             return self._fallback_draft(FallbackReason.REFUSED)
         problems = await self._check.problems(draft, blocks, self._overview, self._time_left())
         if not problems:
-            return Draft(
-                text=self._with_repeated_recap_last(draft.text, blocks),
-                blocks=blocks,
-                images=view.images(self._journal.steps),
-                prompt_version=PROMPT_VERSION,
-            )
+            return self._draft(self._with_repeated_recap_last(draft.text, blocks), blocks)
         steps = self._journal.steps
         is_last = (
             view.repairs_since_last_message(steps) or view.model_calls(steps) >= MAX_MODEL_CALLS
@@ -423,7 +413,8 @@ class _AgentRun:
         messages = build()
         size = estimated_tokens(message.text for message in messages)
         chain = self._llm_settings.chain(turn.llm_config_name, prompt_tokens=size)
-        if any(config.sees_images for config in chain) and (images := await self._load_images()):
+        sees = any(config.sees_images for config in chain)
+        if sees and (images := await self._images.load(turn.history, steps)):
             messages = build(pictures=images)
         return await self._caller.call_recorded(
             chain,
@@ -433,19 +424,11 @@ class _AgentRun:
             attempts=attempts,
         )
 
-    async def _load_images(self) -> ImageDataUrls:
-        """Load this turn's most recent images, reading each file only once."""
-        paths = [
-            message.picture
-            for message in view.customer_messages(self._journal.steps)
-            if message.picture
-        ]
-        for path in paths[-_MAX_INPUT_IMAGES:]:
-            if path not in self._image_urls:
-                data = await self._files.find(path) if self._files else None
-                shown = data is not None and len(data) <= _MAX_IMAGE_BYTES
-                self._image_urls[path] = _data_url(data) if data and shown else None
-        return {path: shown for path, shown in self._image_urls.items() if shown}
+    def _draft(self, text: str, blocks: tuple[Block, ...]) -> Draft:
+        images, shows = view.images(self._journal.steps), view.shows(self._journal.steps)
+        return Draft(
+            text=text, blocks=blocks, images=images, shows=shows, prompt_version=PROMPT_VERSION
+        )
 
     def _fallback_draft(self, fault: FallbackReason) -> Draft:
         """Build a fallback draft: the mandatory blocks if there are any, otherwise an apology."""
@@ -466,11 +449,6 @@ def _unchecked_draft(last: view.Exchange | None) -> ModelResponseStep | None:
         return last.spoken
     text = view.prepared_reply(last)
     return replace(last.spoken, text=text, tool_calls=()) if text else None
-
-
-def _data_url(image: bytes) -> str | None:
-    mimetype = image_type(image)
-    return mimetype and f"data:{mimetype};base64,{b64encode(image).decode()}"
 
 
 def _was_too_long(error: DomainError, attempts: Iterable[Attempt]) -> bool:

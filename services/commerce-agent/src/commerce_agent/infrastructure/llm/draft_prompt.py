@@ -23,7 +23,7 @@ from commerce_agent.domain.value_objects.replies import (
     ProductFact,
     TurnFacts,
 )
-from commerce_agent.infrastructure.llm.journal_view import tool_result_steps
+from commerce_agent.infrastructure.llm.journal_view import pointed_at, tool_result_steps
 from commerce_agent.infrastructure.llm.prompts import limits
 from commerce_agent.infrastructure.llm.tools.custom_tools import custom_results
 from shared.kernel.money import Money
@@ -103,6 +103,7 @@ def turn_messages(
             _without(each, _IN_ORDER_FACTS) for each in overview.get("their_orders", ())
         ],
         "looked_up_earlier": earlier,
+        "in_customers_pictures": [each.name for each in pointed_at(steps, turn.history)],
         "basket_details": _without(basket, _IN_ORDER_FACTS),
         "now": f"{turn.now.astimezone(ZoneInfo(turn.shop.timezone)):%a %Y-%m-%d %H:%M %Z}",
         "done": [*_tool_lines(results, sent), *notes] or "nothing",

@@ -15,6 +15,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
 )
 from commerce_agent.domain.services.text.blocks import latest_blocks
+from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY
 from commerce_agent.infrastructure.llm.tools.payment_tools import PAY
@@ -119,6 +120,19 @@ def images(steps: Sequence[JournalStep]) -> tuple[str, ...]:
     """Return the images for this turn's reply, without duplicates."""
     paths = (path for done in tool_result_steps(steps) for path in done.images)
     return tuple(dict.fromkeys(paths))[:MAX_IMAGES]
+
+
+def shows(steps: Sequence[JournalStep]) -> dict[str, ShownProduct]:
+    """Return the product in each of this turn's `images` that shows one."""
+    return {path: each for done in tool_result_steps(steps) for path, each in done.shows.items()}
+
+
+def pointed_at(
+    steps: Sequence[JournalStep], history: Sequence[HistoryMessage]
+) -> tuple[ShownProduct, ...]:
+    """Return the products in the images that the customer has sent or quoted, oldest first."""
+    earlier = (product for each in history for product in each.shows)
+    return (*earlier, *(product for each in customer_messages(steps) for product in each.shows))
 
 
 def called_tool_since_last_message(steps: Sequence[JournalStep], tool: str) -> bool:

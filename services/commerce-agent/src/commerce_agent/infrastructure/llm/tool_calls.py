@@ -199,6 +199,9 @@ class ToolCalls:
             state = ConversationState.PAYMENT  # a receipt can come at any time
         has_orders = self._handles.has_orders
         tool = self._tools.find(request.name, state, has_orders)
+        if tool is None and view.pointed_at(self._journal.steps, self._turn.history):
+            # a product in an image stands for a search
+            tool = self._tools.find(request.name, ConversationState.BROWSING, has_orders)
         if tool is None:
             error = WrongState if request.name in self._tools else UnknownTool
             raise error(self._tools.explain_missing(request.name, state, has_orders))
@@ -261,6 +264,7 @@ class ToolCalls:
             ask_consent=self._ask_consent,
             blocks=view.reply_blocks(self._journal.steps, turn.history),
             parting_words=change.parting_words,
+            pointed_at=view.pointed_at(self._journal.steps, turn.history),
         )
 
 
@@ -299,6 +303,7 @@ def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
         state=outcome.state,
         blocks=outcome.blocks,
         images=outcome.images,
+        shows=outcome.shows,
         known=outcome.known,
     )
 

@@ -13,6 +13,7 @@ from commerce_agent.application.services.conversations.order_follow_up import Or
 from commerce_agent.application.services.follow_ups.dispatcher import FollowUpDispatcher
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
+from commerce_agent.application.services.inbound.image_matches import ImageMatching
 from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTranscription
 from commerce_agent.application.services.knowledge.documents import DocumentImport
 from commerce_agent.application.services.knowledge.search import EmbeddingUpdate
@@ -76,6 +77,7 @@ def task_routes(
     turn_deadline: timedelta = timedelta(seconds=90),
     voice: VoiceNoteTranscription | None = None,
     instructions: DelayedInstructions | None = None,
+    matching: ImageMatching | None = None,
 ) -> dict[str, Route]:
     """Build the commerce agent's routes, by task kind."""
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
@@ -106,6 +108,8 @@ def task_routes(
         )
     if embeddings:
         routes[tasks.EMBED_TASK] = Route(handle=embeddings.handle)
+    if matching:
+        routes[tasks.MATCH_TASK] = _route(matching, join, is_background=True)
     if voice:
         routes[tasks.TRANSCRIPTION_TASK] = _route(voice, join, deadline=_FILE_DEADLINE)
     return routes

@@ -97,6 +97,8 @@ class PendingAttachment:
     proof_from: CustomerId | None = None
     """The customer who sent it, if it is a photo or a document and they are not blocked."""
     caption: str = ""
+    quoted: Mapping[str, str] | None = None
+    """The sources of the file, if it is the image that the message points to."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -126,6 +128,12 @@ class MessageStore(Protocol):
         self, channel_id: ChannelId, native_id: str, *, direction: str | None = None
     ) -> StoredMessage | None:
         """Find the message (not a reaction) with this WhatsApp id."""
+        ...
+
+    async def find_quoted(
+        self, conversation_id: ConversationId, native_id: str
+    ) -> PendingMessage | None:
+        """Find the chat's message or send with this WhatsApp id. A send's media is its ``file``."""
         ...
 
     async def add(self, message: NewMessage) -> bool:
@@ -236,6 +244,10 @@ class MessageStore(Protocol):
 
     async def record_download(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
         """Save the download's result on the message: the file's path, or a ``problem``."""
+        ...
+
+    async def add_content(self, message_id: MessageId, entries: Mapping[str, Any]) -> None:
+        """Add entries to a message's content, or replace them."""
         ...
 
     async def pending_voice_note(self, message_id: MessageId) -> PendingVoiceNote | None:

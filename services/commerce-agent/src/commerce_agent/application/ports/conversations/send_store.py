@@ -144,10 +144,6 @@ class SendStore(Protocol):
         """List the conversation's failed sends of the kinds whose failure needs a person."""
         ...
 
-    async def find_text(self, conversation_id: ConversationId, native_id: str) -> str | None:
-        """Return the text of the conversation's send with this WhatsApp id."""
-        ...
-
     async def find_last_choices(self, conversation_id: ConversationId) -> Choices | None:
         """Return the choices of the conversation's last sent message, if it has any."""
         ...

@@ -85,10 +85,6 @@ class PaymentProofStore(Protocol):
         """Return the placed orders that a customer's proof may be for: unpaid, then the newest."""
         ...
 
-    async def has_goods(self, customer_id: CustomerId) -> bool:
-        """Check whether a recent, paid order of the customer has left the shop."""
-        ...
-
     async def has_unfiled(self, customer_id: CustomerId, *, since: datetime) -> bool:
         """Check whether the customer has sent a picture or document that is filed as no proof."""
         ...

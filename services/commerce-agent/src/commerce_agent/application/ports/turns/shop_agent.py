@@ -15,6 +15,7 @@ from commerce_agent.application.ports.turns.background import Background
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
+from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.delivery import Delivery
@@ -129,6 +130,10 @@ class HistoryMessage:
     """``platform`` marks a note for the AI about a period that staff handled, not a message."""
     text: str
     at: datetime
+    quote: str = ""
+    """This and the next two are of a customer's message, as in `CustomerMessageStep`."""
+    picture: str | None = None
+    shows: tuple[ShownProduct, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -189,7 +194,9 @@ class CustomerMessageStep:
     content_type: str = "text"
     reply_to: str | None = None
     picture: str | None = None
-    """The storage path of the attached image, for vision models."""
+    """The storage path of the image that it carries or points to, for vision models."""
+    shows: tuple[ShownProduct, ...] = ()
+    """The products whose photo that image is or contains."""
     cart: Cart | None = None
     """A catalogue cart, if the channel lists its items."""
     choice_id: str | None = None
@@ -258,6 +265,8 @@ class ToolResultStep:
     """Texts that the reply includes verbatim."""
     images: tuple[str, ...] = ()
     """Images to attach to the reply."""
+    shows: Mapping[str, ShownProduct] = field(default_factory=dict)
+    """The product in each of ``images`` that shows one."""
     known: TurnFacts = NO_FACTS
     """The products, orders and passages that this result shows."""
 
@@ -373,6 +382,7 @@ class Draft:
     """Verbatim texts, inserted at their marks in ``text`` or appended to it."""
     images: tuple[str, ...] = ()
     """The storage paths of the images to attach."""
+    shows: Mapping[str, ShownProduct] = field(default_factory=dict)
     fault: str | None = None
     """Set if this is a fallback reply, to the reason. The turn then counts as failed."""
     prompt_version: str = ""

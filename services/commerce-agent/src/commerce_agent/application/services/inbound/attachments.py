@@ -1,16 +1,27 @@
 """Chat attachments: downloaded from the channel and saved in the shop's media store."""
 
+from base64 import b64decode
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from hashlib import sha256
 from typing import Any, Final
 from uuid import UUID
 
-from commerce_agent.application.ports.channels import ChannelFiles, FileGone
+from commerce_agent.application.ports.channels import AdImages, ChannelFiles, FileGone
+from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
-from commerce_agent.application.services.payments.proof_filing import DIGEST, take_proof
-from commerce_agent.application.tasks import removal_task, schedule_transcription
+from commerce_agent.application.ports.payments.receipt_reader import ReceiptReader
+from commerce_agent.application.services.payments.proof_filing import (
+    DIGEST,
+    expects_proof,
+    take_proof,
+)
+from commerce_agent.application.tasks import removal_task, schedule_matching, schedule_transcription
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.payments.proof import ReceiptReading
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
 from commerce_agent.domain.value_objects.ids import MessageId
@@ -18,7 +29,7 @@ from shared.kernel.errors import Invalid, Unavailable
 from shared.kernel.ids import TenantId
 from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore, NoMediaFolder
-from shared.media.kinds import file_id_of, file_type, kind_of, private_path
+from shared.media.kinds import file_id_of, file_type, image_type, kind_of, private_path
 from shared.media.shop import ShopMedia
 from shared.messaging.port import Claim
 
@@ -71,6 +82,8 @@ class AttachmentDownloader:
     announcements: ChangeNotifier
     transcribes: bool = False
     """Whether voice notes are transcribed even if the shop's model takes no audio."""
+    ads: AdImages | None = None
+    receipts: ReceiptReader | None = None
 
     async def handle(self, claim: Claim) -> None:
         """Download a message's attachment. A permanent failure is recorded on the message.
@@ -89,7 +102,7 @@ class AttachmentDownloader:
                 return
             channel = await uow.channels.get(found.channel_id)
         try:
-            data = await self.files.fetch(tenant, channel, found.wanted)
+            data = await self._fetch(tenant, channel, found)
             metadata = await store_attachment(
                 self.store, claim.tenant_id, message_id, data, name=found.filename
             )
@@ -99,14 +112,21 @@ class AttachmentDownloader:
             if claim.age < _RETRY_WINDOW:
                 raise
             metadata = {"problem": outage.code}
+        is_image = metadata.get("type") == "image"
+        reading = await self._read_receipt(tenant, found, data) if is_image else None
         async with self.uow(claim.tenant_id) as uow:
-            if "path" in metadata and await _file_as_proof(uow, message_id, data, metadata):
+            if "path" in metadata and await _file_as_proof(
+                uow, message_id, data, metadata, reading
+            ):
                 metadata[PAYMENT_PROOF] = True
             elif "path" in metadata and found.proof_from:
                 metadata[DIGEST] = sha256(data).hexdigest()  # the model may yet take it for one
             if not await _record_download(uow, message_id, metadata):
                 if "path" in metadata:
                     await uow.tx.enqueue(removal_task(metadata["path"]))
+            elif is_image and (found.proof_from or found.quoted is not None):
+                if not (reading and reading.is_receipt):
+                    await schedule_matching(uow, message_id)
             elif (found.is_customer_voice_note and _has_sound(metadata)) and (
                 self.transcribes or await uow.turn_snapshots.accepts_audio(tenant.llm_config_name)
             ):
@@ -114,6 +134,30 @@ class AttachmentDownloader:
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         await self.announcements.conversation_changed(claim.tenant_id, found.conversation_id)
+
+    async def _fetch(self, tenant: Tenant, channel: Channel, found: PendingAttachment) -> bytes:
+        """Download an attachment, or a quoted image from the best of its sources that works."""
+        if found.quoted is None:
+            return await self.files.fetch(tenant, channel, found.wanted)
+        # the customer is waiting, so a thumbnail now is better than a retry
+        with suppress(FileGone, Unavailable):
+            if self.ads and "url" in found.quoted:
+                return _image(await self.ads.fetch(channel, found.quoted["url"]))
+            if found.wanted.native_id:
+                return _image(await self.files.fetch(tenant, channel, found.wanted))
+        with suppress(ValueError):
+            return _image(b64decode(found.quoted.get("thumbnail", "")))
+        raise FileGone
+
+    async def _read_receipt(
+        self, tenant: Tenant, found: PendingAttachment, image: bytes
+    ) -> ReceiptReading | None:
+        if self.receipts is None or found.proof_from is None:
+            return None
+        async with self.uow(tenant.id) as uow:
+            sees = await uow.turn_snapshots.accepts_images(tenant.llm_config_name)
+            is_due = sees and await expects_proof(uow, found.proof_from)
+        return await self.receipts.read(tenant, image) if is_due else None
 
     async def remove(self, claim: Claim) -> None:
         """Delete the file whose path is the task's key, unless it is not the task's to delete.
@@ -137,12 +181,23 @@ class AttachmentDownloader:
         await _record_download(uow, MessageId(UUID(claim.key)), {"problem": code})
 
 
+def _image(data: bytes) -> bytes:
+    if image_type(data) is None:
+        raise FileGone
+    return data
+
+
 async def _file_as_proof(
-    uow: UnitOfWork, message_id: MessageId, data: bytes, metadata: dict[str, Any]
+    uow: UnitOfWork,
+    message_id: MessageId,
+    data: bytes,
+    metadata: dict[str, Any],
+    reading: ReceiptReading | None,
 ) -> bool:
     found = await uow.messages.file_of(message_id)  # it may have been revoked during the download
+    path, mimetype = metadata["path"], metadata["mimetype"]
     return found is not None and await take_proof(
-        uow, message_id, found, data=data, path=metadata["path"], mimetype=metadata["mimetype"]
+        uow, message_id, found, data=data, path=path, mimetype=mimetype, reading=reading
     )
 
 

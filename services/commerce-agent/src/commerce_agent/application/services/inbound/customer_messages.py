@@ -26,7 +26,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
 from commerce_agent.application.services.inbound.references import resolve_references
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.unreadable_messages import ask_to_resend
-from commerce_agent.application.tasks import schedule_download, turn_task
+from commerce_agent.application.tasks import schedule_download, schedule_matching, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
@@ -36,6 +36,7 @@ from commerce_agent.domain.services.inbound.alias_rules import former_addresses,
 from commerce_agent.domain.services.inbound.auto_replies import ChatLine
 from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
+from commerce_agent.domain.value_objects.catalogue.shown import SHOWS
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from shared.channels.attention import Attention
@@ -169,6 +170,8 @@ class CustomerMessageIngestor:
         message = await _new_message(uow, incoming, message_id, content, keywords)
         await (uow.messages.replace(message) if replaces else uow.messages.add_new(message))
         await schedule_download(uow, message_id, content)
+        if "path" in content.get("quoted", ()) and not {"media", SHOWS} & content.keys():
+            await schedule_matching(uow, message_id)  # such as a photo that staff sent
         await apply_keywords(uow, conversation, customer, message, keywords, now=now)
         is_revoked = has_out_of_order_events and await apply_out_of_order_events(
             uow, channel, conversation, message_id, event.native_id

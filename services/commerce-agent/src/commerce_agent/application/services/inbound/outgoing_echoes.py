@@ -34,6 +34,7 @@ from commerce_agent.domain.events.conversation_events import MessageReceived, Se
 from commerce_agent.domain.services.turn_rules import ECHO_WINDOW, is_recovered
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from shared.channels.events import MessageEvent
+from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import new_id
 
 
@@ -125,6 +126,8 @@ class OutgoingMessageIngestor:
             uow, conversation, chat_line(message_id, event, arrival)
         ):
             marks[AUTOMATIC] = detection.value
+        # a customer's Status, to which the shop replied, is not stored
+        content = {key: value for key, value in event.content.items() if key != QUOTED_MEDIA}
         stored = await uow.messages.add(
             NewMessage(
                 id=message_id,
@@ -135,7 +138,7 @@ class OutgoingMessageIngestor:
                 sender=event.sender,
                 content_type=event.content_type.value,
                 body=event.text,
-                content={**event.content, **marks},
+                content=content | marks,
                 reply_to=event.reply_to,
                 inbox_id=arrival.id,
                 inbox_sequence=arrival.sequence,
@@ -146,7 +149,7 @@ class OutgoingMessageIngestor:
         )
         if not stored:
             return ignored("duplicate")
-        await schedule_download(uow, message_id, event.content)
+        await schedule_download(uow, message_id, content)
         await apply_out_of_order_events(
             uow, channel, conversation, message_id, event.native_id, own=True
         )

@@ -1,4 +1,8 @@
-"""Resolves what a customer's message refers to: a quoted message or a numbered choice."""
+"""Resolves what a customer's message points to, on every kind of channel.
+
+That is a numbered choice, or a quoted message with its image and the product that this shows. The
+image of a Status, an ad or a message that is not stored here is downloaded as the message's file.
+"""
 
 import re
 from collections.abc import Mapping
@@ -7,7 +11,10 @@ from typing import Any, Final
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.services.text.message_text import image_of_message, transcript_of
+from commerce_agent.domain.value_objects.catalogue.shown import SHOWS
 from shared.channels.events import ContentType, MessageEvent
+from shared.channels.quotes import QUOTED_MEDIA
 
 _NUMBER: Final = re.compile(r"\s*([0-9]{1,2})[.)]?\s*")
 
@@ -16,21 +23,35 @@ async def resolve_references(
     uow: UnitOfWork, channel: Channel, conversation: Conversation, event: MessageEvent
 ) -> Mapping[str, Any]:
     """Return the message's content, completed with what its channel did not send."""
-    content = event.content
-    if "quoted" in content and "text" not in content["quoted"]:
-        quoted_id = content["quoted"]["id"]
-        text = await _text_of(uow, conversation, quoted_id)
-        return {**content, "quoted": {"id": quoted_id, "text": text}}
+    content = dict(event.content)
+    if "media" in content:  # a message has one file, and its own comes first
+        content.pop(QUOTED_MEDIA, None)
+    if "quoted" in content:
+        await _resolve_quote(uow, conversation, content)
     number = _NUMBER.fullmatch(event.text or "")
-    if number and event.content_type is ContentType.TEXT and not channel.capabilities.buttons:
+    is_typed = event.content_type is ContentType.TEXT and not channel.capabilities.buttons
+    # "2" under a product's photo is a quantity
+    if number and is_typed and SHOWS not in content:
         choices = await uow.sends.find_last_choices(conversation.id)
         if choices and (choice := choices.find_by_number(int(number[1]))):
             return {**content, "row_id": choice.id, "title": choice.title}
     return content
 
 
-async def _text_of(uow: UnitOfWork, conversation: Conversation, native_id: str) -> str | None:
-    if text := await uow.sends.find_text(conversation.id, native_id):
-        return text
-    message = await uow.messages.find(conversation.channel_id, native_id)
-    return message.body if message and message.conversation_id == conversation.id else None
+async def _resolve_quote(
+    uow: UnitOfWork, conversation: Conversation, content: dict[str, Any]
+) -> None:
+    """Add to ``content`` what the chat has stored of the message that it quotes."""
+    quoted = content["quoted"] = {"text": None, **content["quoted"]}
+    original = quoted["id"] and await uow.messages.find_quoted(conversation.id, quoted["id"])
+    if not original:
+        return
+    quoted["text"] = quoted["text"] or original.body or transcript_of(original.content) or None
+    if original.content_type in (ContentType.TEXT, "template"):
+        return
+    quoted["type"] = original.content_type
+    content.pop(QUOTED_MEDIA, None)
+    if path := image_of_message(original.content_type, {"file": original.content.get("file", {})}):
+        quoted |= {"path": path, "message_id": str(original.id)}
+        if "media" not in content and "products" in original.content.get(SHOWS, ()):
+            content[SHOWS] = original.content[SHOWS]

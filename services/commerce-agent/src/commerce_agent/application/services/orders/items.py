@@ -1,6 +1,6 @@
 """Order lines against the catalogue: adding items, filling a basket, and current prices."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from datetime import datetime
 from enum import StrEnum
@@ -26,7 +26,11 @@ from commerce_agent.domain.services.catalogue.option_choice import (
     choose_options,
     requests_for,
 )
-from commerce_agent.domain.services.customer_texts.storefront import item_name, option_name
+from commerce_agent.domain.services.customer_texts.storefront import (
+    item_name,
+    lettering,
+    option_name,
+)
 from commerce_agent.domain.services.orders.corrections import merged_lines
 from commerce_agent.domain.services.orders.terms import require_minimums
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
@@ -294,10 +298,16 @@ def _match_written(item: CartItem, products: Sequence[Product]) -> OrderItem | L
         for group in product.option_groups
         for choice in group.choices
     }
-    is_renamed = item.sku and item.name.casefold() != name.casefold()
-    if item.quantity < 1 or is_renamed or not offered.keys() >= set(item.options):
+    options = [_written_option(each, offered) for each in item.options]
+    is_renamed = item.sku and lettering(item.name) != lettering(name)
+    if item.quantity < 1 or is_renamed or None in options:
         return LeftOut(item.name, Shortfall.UNCLEAR, listed_name=name)
-    return replace(found, options=[offered[each] for each in item.options])
+    return replace(found, options=list(filter(None, options)))
+
+
+def _written_option(written: str, offered: Mapping[str, OptionRequest]) -> OptionRequest | None:
+    alike = [option for name, option in offered.items() if lettering(name) == lettering(written)]
+    return offered.get(written) or (alike[0] if len(alike) == 1 else None)
 
 
 async def _add_all(

@@ -25,10 +25,13 @@ from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.order_return import ReturnStatus
-from commerce_agent.domain.entities.payments.proof import PaymentProof, ProofFile, ProofStatus
+from commerce_agent.domain.entities.payments.proof import (
+    PaymentProof,
+    ProofFile,
+    ProofStatus,
+    ReceiptReading,
+)
 from commerce_agent.domain.services.customer_texts.proofs import checking_line
-from commerce_agent.domain.services.intents.payment_words import states_prepayment
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.text.message_text import (
     FILE_TYPES,
@@ -36,7 +39,6 @@ from commerce_agent.domain.services.text.message_text import (
     as_typed,
     is_payment_proof,
 )
-from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId, ReplyId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.ids import ConversationId
@@ -50,8 +52,13 @@ _LATE_PROOF_WINDOW: Final = timedelta(days=1)
 _CLAIM_WINDOW: Final = timedelta(hours=1)
 """A file and the message beside it belong together if both are this recent."""
 _UNCHECKED_AFTER: Final = timedelta(days=1)
-_RETURN_PHOTO_WINDOW: Final = timedelta(days=1)
 _MAX_PROOFS_PER_ORDER: Final = 10
+
+
+async def expects_proof(uow: UnitOfWork, customer_id: CustomerId) -> bool:
+    """Check whether money is due from a customer, or was until a moment ago."""
+    placed = await lock_orders(uow, await uow.payment_proofs.latest_orders(customer_id))
+    return bool(await _expecting(uow, customer_id, list(placed.values())))
 
 
 async def take_proof(
@@ -62,39 +69,24 @@ async def take_proof(
     data: bytes,
     path: str,
     mimetype: str,
+    reading: ReceiptReading | None = None,
 ) -> bool:
-    """File a photo or PDF if an order waits for one. Returns whether staff will check it.
+    """File any photo or PDF while money is due, unless a model's ``reading`` says it is no receipt.
 
-    While the AI has the chat, the model decides about a file whose caption names no way to pay, and
-    about one that may show goods to return. The caller commits.
+    Returns whether staff will check it. The caller commits.
     """
-    if attachment.proof_from is None or mimetype not in _PROOF_TYPES:
+    is_other = reading is not None and not reading.is_receipt
+    if attachment.proof_from is None or mimetype not in _PROOF_TYPES or is_other:
         return False
-    caption, chat = attachment.caption.strip(), attachment.conversation_id
-    # some phones repeat a document's name as its caption
-    if caption and caption != attachment.filename:
-        is_doubtful = not states_prepayment(caption)
-    else:
-        is_doubtful = await _may_show_goods(uow, attachment.proof_from, chat, message_id)
-    if is_doubtful:
-        conversation = await uow.conversations.find(chat)  # its lock orders this and a hand-over
-        waiting = (each.id for each in await uow.messages.recent_from_customer(chat, None))
-        if conversation and conversation.owner is Owner.AI and message_id in waiting:
-            return False
+    chat, read = attachment.conversation_id, reading or ReceiptReading(is_receipt=False)
     recent = await uow.messages.recent_from_customer(chat, _CLAIM_WINDOW)
     nearby = (_text(each) for each in _from_previous(recent, [message_id]))
-    file = ProofFile(message_id, path, mimetype, sha256(data).hexdigest())
-    words = "\n".join((attachment.filename or "", caption, *nearby))
-    return await _file(uow, file, attachment.proof_from, chat, words=words, is_claim=False)
-
-
-async def file_unchecked(uow: UnitOfWork, conversation: Conversation) -> None:
-    """File the unanswered files that no model could judge, if an order waits for a proof."""
-    for each in await uow.messages.recent_from_customer(conversation.id, None):
-        if _is_unfiled(each) and each.id not in await _return_photos(uow, conversation.customer_id):
-            await _file_stored(
-                uow, each, conversation.customer_id, conversation.id, _text(each), is_claim=False
-            )
+    words = "\n".join((attachment.filename or "", attachment.caption, read.note, *nearby))
+    digest = sha256(data).hexdigest()
+    file = ProofFile(message_id, path, mimetype, digest, read.amount, read.paid_at)
+    return await _file(
+        uow, file, attachment.proof_from, chat, words=words, is_claim=read.is_receipt
+    )
 
 
 async def report_unfiled(uow: UnitOfWork, order: Order) -> None:
@@ -131,7 +123,7 @@ async def file_claimed(
         words = "\n".join(map(_text, messages))
         for each in files:
             if _is_unfiled(each):
-                await _file_stored(uow, each, customer_id, conversation_id, words, is_claim=True)
+                await _file_stored(uow, each, customer_id, conversation_id, words)
             else:
                 await escalate_unfiled_proof(uow, customer_id, conversation_id)
     return list(dict.fromkeys(each.order_id for each in await uow.payment_proofs.of_messages(ids)))
@@ -144,7 +136,6 @@ async def acknowledge_proofs(
 
     ``then`` ends the same message.
     """
-    await file_unchecked(uow, conversation)
     waiting = await uow.messages.recent_from_customer(conversation.id, None)
     proof = next((each for each in waiting if is_payment_proof(each.content)), None)
     if proof is None or await uow.sends.has(reply_id := ReplyId(uuid5(proof.id, PAYMENT_PROOF))):
@@ -185,24 +176,6 @@ async def close_proofs(
         await uow.stock.release(order)
 
 
-async def _may_show_goods(
-    uow: UnitOfWork, customer_id: CustomerId, chat: ConversationId, message_id: MessageId
-) -> bool:
-    """Check whether a file without a caption may be meant for a return.
-
-    That is so just after a request, and if a customer who has goods sends it with other words.
-    """
-    unanswered = await uow.messages.recent_from_customer(chat, None)
-    words = [each.body for each in _from_previous(unanswered, [message_id]) if each.body]
-    if any(map(states_prepayment, words)):
-        return False
-    since = await uow.now() - _RETURN_PHOTO_WINDOW
-    returns = await uow.returns.of_customer(customer_id)
-    if any(each.status is ReturnStatus.REQUESTED and each.created_at > since for each in returns):
-        return True
-    return bool(words) and await uow.payment_proofs.has_goods(customer_id)
-
-
 async def _return_photos(uow: UnitOfWork, customer_id: CustomerId) -> set[MessageId]:
     returns = await uow.returns.of_customer(customer_id)
     return {photo for each in returns for photo in each.photo_ids}
@@ -233,12 +206,10 @@ async def _file_stored(
     customer_id: CustomerId,
     conversation_id: ConversationId,
     words: str,
-    *,
-    is_claim: bool,
 ) -> None:
     stored = message.content["file"]
     file = ProofFile(message.id, stored["path"], stored["mimetype"], stored.get(DIGEST, ""))
-    if await _file(uow, file, customer_id, conversation_id, words=words, is_claim=is_claim):
+    if await _file(uow, file, customer_id, conversation_id, words=words, is_claim=True):
         await uow.messages.record_download(message.id, {**stored, PAYMENT_PROOF: True})
 
 
@@ -260,12 +231,8 @@ async def _file(
         if is_claim:
             await escalate_unfiled_proof(uow, customer_id, conversation_id)
         return is_claim
-    payable = await uow.orders.awaiting_proof(customer_id, since=at - _LATE_PROOF_WINDOW)
-    newest = max(placed.values(), key=lambda each: each.confirmed_at or at)
-    expecting = [*payable, *(each for each in placed.values() if _is_paid_in_parts(each))]
-    if _was_just_cancelled(newest, at):
-        expecting.append(newest)
-    candidates = list(placed.values() if is_claim else dict.fromkeys(expecting))
+    expecting = await _expecting(uow, customer_id, list(placed.values()))
+    candidates = list(placed.values()) if is_claim else expecting
     if not candidates:
         return False
     named = [
@@ -274,7 +241,10 @@ async def _file(
         if _is_named(each, words) and not await uow.orders.is_replaced(each)
     ]
     orders = named or [max(candidates, key=lambda each: _likelihood(each, each in expecting))]
-    filed = [await _add(uow, file, each, may_reserve=each in payable, at=at) for each in orders]
+    filed = [
+        await _add(uow, file, each, may_reserve=each in expecting and each.accepts_proof, at=at)
+        for each in orders
+    ]
     return is_claim or any(filed)
 
 
@@ -305,9 +275,22 @@ async def _reserve_again(uow: UnitOfWork, order: Order) -> bool:
     return False
 
 
-def _is_paid_in_parts(order: Order) -> bool:
-    """Check for a cash or COD order whose deposit is due, which is paid before the hand-over."""
-    return order.awaits_cash and order.is_deposit_due
+async def _expecting(
+    uow: UnitOfWork, customer_id: CustomerId, placed: Sequence[Order]
+) -> list[Order]:
+    """Return the orders that the customer has to pay, by any method, or may have paid late."""
+    at = await uow.now()
+    late = await uow.orders.awaiting_proof(customer_id, since=at - _LATE_PROOF_WINDOW)
+    due = (
+        each
+        for each in placed
+        if each.status is OrderStatus.CONFIRMED
+        and each.is_payable
+        and not (each.awaits_remittance or each.is_covered)
+    )
+    newest = sorted(placed, key=lambda each: each.confirmed_at or at)[-1:]
+    cancelled = (each for each in newest if _was_just_cancelled(each, at))
+    return list(dict.fromkeys((*late, *due, *cancelled)))
 
 
 def _was_just_cancelled(order: Order, at: datetime) -> bool:
@@ -328,12 +311,12 @@ def _is_named(order: Order, words: str) -> bool:
     return re.search(pattern, words, re.IGNORECASE) is not None
 
 
-def _likelihood(order: Order, expects_proof: bool) -> tuple[object, ...]:
+def _likelihood(order: Order, is_expecting: bool) -> tuple[object, ...]:
     """Rank orders: awaiting a transfer, unpaid, without a proof, placed last."""
     is_unpaid = order.status is OrderStatus.CONFIRMED
     return (
-        expects_proof and order.accepts_proof,
+        is_expecting and order.accepts_proof,
         is_unpaid,
-        expects_proof and order.proof_at is None,
+        is_expecting and order.proof_at is None,
         order.confirmed_at,
     )

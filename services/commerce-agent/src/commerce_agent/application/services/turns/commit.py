@@ -5,7 +5,6 @@ from commerce_agent.application.ports.turns.shop_agent import Draft
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.message_parts import text_parts, with_images
-from commerce_agent.application.services.payments.proof_filing import file_unchecked
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.tasks import turn_task
@@ -50,8 +49,6 @@ async def commit_reply(
     may_wait = commit_context.inbox_is_behind and not reading.last_draft
     if may_wait and await has_unstored_messages(uow, conversation, now=commit_context.now):
         return False
-    if draft.fault is not None:
-        await file_unchecked(uow, conversation)
     if draft.fault is not None and conversation.fail() >= FAILED_TURNS_BEFORE_HAND_OVER:
         failed = HandOver(reason="failed_turns", summary=f"No good answer: {draft.fault}")
         await hand_over_to_staff(uow, conversation, failed)
@@ -114,7 +111,7 @@ async def _message_parts(uow: UnitOfWork, draft: Draft, channel_id: ChannelId) -
     shown = (each for each in draft.blocks if each.choices and each.text.strip() in text)
     question_block = max(shown, key=lambda each: text.rfind(each.text.strip()), default=None)
     if question_block is None or question_block.choices is None:
-        return with_images(text_parts(text), draft.images)
+        return with_images(text_parts(text), draft.images, draft.shows)
     max_length, before = MAX_BODY_LENGTH, ""
     if len(text) > max_length and not (await uow.channels.get(channel_id)).capabilities.buttons:
         max_length = MAX_PART_LENGTH - len(question_block.choices.as_text(""))
@@ -125,4 +122,4 @@ async def _message_parts(uow: UnitOfWork, draft: Draft, channel_id: ChannelId) -
             start, _, text = text.rpartition("\n")
             before = f"{before}\n\n{start}"
     parts = [*text_parts(before), MessagePart(body=text, choices=question_block.choices)]
-    return with_images(parts, draft.images)
+    return with_images(parts, draft.images, draft.shows)

@@ -33,11 +33,13 @@ from commerce_agent.domain.services.customer_texts.storefront import (
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.services.text.message_text import (
     PAYMENT_PROOF,
+    image_of_message,
     is_payment_proof,
     text_for_agent,
     transcript_of,
 )
 from commerce_agent.domain.services.turn_rules import MAX_DISCARDS
+from commerce_agent.domain.value_objects.catalogue.shown import shown_products
 from commerce_agent.domain.value_objects.ids import MessageId, TurnId
 from shared.kernel.cart import Cart
 
@@ -186,7 +188,10 @@ def _as_cart(message: PendingMessage, tenant: Tenant) -> PendingMessage:
 
 
 def _message_step(message: PendingMessage) -> CustomerMessageStep:
-    content_type = PAYMENT_PROOF if is_payment_proof(message.content) else message.content_type
+    shows = shown_products(message.content)
+    # staff get a product's photo too if no model could look at it, but it asks about the product
+    is_proof = is_payment_proof(message.content) and not shows
+    content_type = PAYMENT_PROOF if is_proof else message.content_type
     return CustomerMessageStep(
         message_id=message.id,
         text=text_for_agent(content_type, message.body, message.content),
@@ -195,9 +200,8 @@ def _message_step(message: PendingMessage) -> CustomerMessageStep:
         reply_to=message.reply_to,
         cart=Cart.find(message.content),
         choice_id=message.content.get("row_id"),
-        picture=message.content.get("file", {}).get("path")
-        if message.content_type == "image"
-        else None,
+        picture=image_of_message(message.content_type, message.content),
+        shows=shows,
     )
 
 

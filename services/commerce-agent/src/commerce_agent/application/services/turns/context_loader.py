@@ -12,6 +12,7 @@ from commerce_agent.application.ports.turns.store import (
     TurnOutcome,
     TurnSnapshot,
 )
+from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import (
     MAX_HISTORY_MESSAGES,
@@ -19,19 +20,21 @@ from commerce_agent.application.services.turns.context import (
     read_turn,
 )
 from commerce_agent.application.services.turns.journal import lock_and_check_lease
-from commerce_agent.application.services.turns.limits import TurnLimits, hand_over_unread
+from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease, LeaseTaken
 from commerce_agent.domain.services.text.message_text import TRANSCRIPT
+from commerce_agent.domain.value_objects.catalogue.shown import SHOWS
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
+from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import ConversationId
 from shared.messaging.port import Claim, Postpone
 
 _SUSPENDED_RETRY_DELAY: Final = timedelta(minutes=5)
 """Delay before the turn of a suspended shop is tried again."""
 _RECHECK_DELAY: Final = timedelta(seconds=1)
-_IMAGE_DOWNLOAD_WAIT: Final = timedelta(seconds=20)
+_FILE_WAIT: Final = timedelta(seconds=30)
 _VOICE_DOWNLOAD_WAIT: Final = timedelta(minutes=1)
 _TRANSCRIPT_WAIT: Final = timedelta(minutes=10)
 """The task ends much sooner by itself. This only keeps a lost one from silencing the chat."""
@@ -148,11 +151,7 @@ class TurnContextLoader:
             uow, conversation, now=snapshot.now
         ):
             raise Postpone(_RECHECK_DELAY)
-        if _is_image_pending(snapshot) and await uow.turn_snapshots.accepts_images(
-            snapshot.tenant.llm_config_name
-        ):
-            raise Postpone(_RECHECK_DELAY)
-        if _is_proof_pending(snapshot):
+        if _is_file_pending(snapshot):
             raise Postpone(_RECHECK_DELAY)
         if _is_transcript_pending(conversation, snapshot) and (
             self.awaits_transcripts
@@ -161,7 +160,7 @@ class TurnContextLoader:
             raise Postpone(_RECHECK_DELAY)
         handover = self.limits.hand_over_reason(conversation, snapshot)
         if handover is not None:
-            await hand_over_unread(uow, conversation, handover)
+            await hand_over_to_staff(uow, conversation, handover)
         return handover is None
 
     async def close(self, uow: UnitOfWork, lease: Lease) -> None:
@@ -180,23 +179,15 @@ class TurnContextLoader:
             await self.prompts.put(self.claim.tenant_id, conversation_id, context.remembered)
 
 
-def _is_proof_pending(snapshot: TurnSnapshot) -> bool:
-    """Check whether a file that may be a payment proof is still being downloaded."""
-    return _is_image_pending(snapshot, ("image", "document")) and (
-        any(each.needs_proof for each in snapshot.tenant.payment_settings.methods)
-        or any(each.body for each in snapshot.waiting)  # the words may say that it is a receipt
-    )
-
-
-def _is_image_pending(snapshot: TurnSnapshot, types: tuple[str, ...] = ("image",)) -> bool:
-    """Check whether a recent pending message has an image that is still being downloaded."""
-    return any(
-        message.content_type in types
-        and "media" in message.content
-        and "file" not in message.content
-        and snapshot.now - message.sent_at < _IMAGE_DOWNLOAD_WAIT
-        for message in snapshot.waiting
-    )
+def _is_file_pending(snapshot: TurnSnapshot) -> bool:
+    """Check whether a recent message's image or document is still being downloaded or compared."""
+    for message in snapshot.waiting:
+        content, may_be_read = message.content, message.content_type in ("image", "document")
+        is_loading = may_be_read and "media" in content and "file" not in content
+        is_pending = is_loading or QUOTED_MEDIA in content or "pending" in content.get(SHOWS, ())
+        if is_pending and snapshot.now - message.sent_at < _FILE_WAIT:
+            return True
+    return False
 
 
 def _is_transcript_pending(conversation: Conversation, snapshot: TurnSnapshot) -> bool:

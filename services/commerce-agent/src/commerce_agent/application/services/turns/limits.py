@@ -6,7 +6,6 @@ from datetime import timedelta
 from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured
 from commerce_agent.application.ports.turns.store import TurnSnapshot
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
-from commerce_agent.application.services.payments.proof_filing import file_unchecked
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
@@ -53,12 +52,6 @@ class TurnLimits:
         return None
 
 
-async def hand_over_unread(uow: UnitOfWork, conversation: Conversation, cause: HandOver) -> None:
-    """Hand over messages that no model has read, and file any that may be a payment proof."""
-    await file_unchecked(uow, conversation)
-    await hand_over_to_staff(uow, conversation, cause)
-
-
 async def hand_over_for_model(
     uow: UnitOfWork, conversation: Conversation, error: AgentMisconfigured
 ) -> None:
@@ -68,7 +61,7 @@ async def hand_over_for_model(
     """
     now = await uow.now()
     conversation.delay(cause=error.cause, at=now)
-    await hand_over_unread(uow, conversation, HandOver(reason=error.cause, summary=error.detail))
+    await hand_over_to_staff(uow, conversation, HandOver(reason=error.cause, summary=error.detail))
     name = (await uow.tenants.get(conversation.tenant_id)).llm_config_name
     ticket = TicketDraft.of_system(
         SystemText(

@@ -15,13 +15,14 @@ from uuid import UUID
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.turns.shop_agent import Fenced, ShopAgent
 from commerce_agent.application.ports.turns.store import PromptCache
+from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.services.turns.context_loader import (
     ConversationTaken,
     TurnContextLoader,
 )
 from commerce_agent.application.services.turns.lease import HeldLease, LeaseKeeper
-from commerce_agent.application.services.turns.limits import TurnLimits, hand_over_unread
+from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.services.turns.runner import TurnRun
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import HandOver
@@ -99,7 +100,7 @@ class TurnService:
         """Hand a conversation to staff because its turn failed too often; the caller commits."""
         conversation = await uow.conversations.find(ConversationId(UUID(claim.key)))
         if conversation is not None and conversation.owner is Owner.AI:
-            await hand_over_unread(
+            await hand_over_to_staff(
                 uow, conversation, HandOver(reason=code, summary="The AI could not answer.")
             )
 

@@ -27,6 +27,18 @@ class ProofStatus(StrEnum):
     """Staff found nothing to book, or the order was paid through a provider first."""
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReceiptReading:
+    """A model's reading of an image. It helps staff, and confirms nothing."""
+
+    is_receipt: bool
+    amount: int | None = None
+    """In minor units of the shop's currency."""
+    paid_at: datetime | None = None
+    note: str = ""
+    """The payer's own remark, which may name orders."""
+
+
 class ProofFile(NamedTuple):
     """The fields that the proofs of one file share."""
 
@@ -34,6 +46,8 @@ class ProofFile(NamedTuple):
     path: str
     mimetype: str
     digest: str
+    read_amount: int | None = None
+    read_paid_at: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,3 +67,6 @@ class PaymentProof:
     decided_at: datetime | None = None
     reason: str = ""
     """Why it was rejected. The customer is told."""
+    read_amount: int | None = None
+    """The amount that a model read, in minor units. Like the time, it is unchecked."""
+    read_paid_at: datetime | None = None

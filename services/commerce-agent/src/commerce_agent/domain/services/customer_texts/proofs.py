@@ -8,11 +8,10 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 
 _TEXTS: Final = {
     "id": {
-        "checking": "🔎 File untuk pesanan {numbers} sedang kami cek. Kalau itu bukti "
-        "pembayaran, hasilnya kami kabari di sini.",
-        "no_order": "🔎 File ini sedang kami cek. Kalau itu bukti pembayaran, tim kami akan "
-        "mengabari hasilnya di sini.",
-        "unpaid": "Kalau belum membayar atau baru sebagian, sisanya masih kami tunggu.",
+        "checking": "Terima kasih 🙏 Kiriman untuk pesanan {numbers} sedang kami cek. Kalau itu "
+        "bukti pembayaran, hasilnya kami kabari di sini.",
+        "no_order": "Terima kasih 🙏 Kirimannya sedang kami cek. Kalau itu bukti pembayaran, tim "
+        "kami akan mengabari hasilnya di sini.",
         "paid": "Pesanan *{number}* sudah lunas. Kalau ada dana lebih, tim kami akan mengurusnya.",
         "expired": "Waktu bayar pesanan *{number}* sudah habis. Kalau dananya masuk, tim kami akan "
         "mengurusnya.",
@@ -20,11 +19,10 @@ _TEXTS: Final = {
         "mengurusnya.",
     },
     "en": {
-        "checking": "🔎 We are checking what you sent for order {numbers}. If it is a proof of "
-        "payment, we will let you know the result here.",
-        "no_order": "🔎 We are checking what you sent. If it is a proof of payment, our team "
-        "will let you know the result here.",
-        "unpaid": "If you have not paid yet, or only a part, the rest is still due.",
+        "checking": "Thank you 🙏 We are checking what you sent for order {numbers}. If it is a "
+        "proof of payment, we will let you know the result here.",
+        "no_order": "Thank you 🙏 We are checking what you sent. If it is a proof of payment, our "
+        "team will let you know the result here.",
         "paid": "Order *{number}* is paid. If more money has arrived, our team will see to it.",
         "expired": "The time to pay order *{number}* is over. If your money has arrived, our team "
         "will see to it.",
@@ -35,21 +33,21 @@ _TEXTS: Final = {
 
 
 def checking_line(orders: Sequence[Order], language: str) -> str:
-    """Say that staff are checking a file for these orders, or for none that is known."""
+    """Thank for a file that staff will check for these orders, or for none that is known."""
     words = _TEXTS.get(language, _TEXTS["id"])
     numbers = ", ".join(f"*{each.number}*" for each in orders)
     return words["checking" if orders else "no_order"].format(numbers=numbers)
 
 
 def proof_text(orders: Sequence[Order], language: str) -> str:
-    """Format `checking_line`, and where each order stands meanwhile."""
+    """Format `checking_line`, and say which of the orders no longer wait for money."""
     words = _TEXTS.get(language, _TEXTS["id"])
-    states = dict.fromkeys(words[_state(each)].format(number=each.number) for each in orders)
+    closed = (each for each in orders if each.status is not OrderStatus.CONFIRMED)
+    states = (words[_state(each)].format(number=each.number) for each in closed)
     return "\n".join((checking_line(orders, language), *states))
 
 
 def _state(order: Order) -> str:
     if order.status.is_paid:
         return "paid"
-    names = {OrderStatus.CONFIRMED: "unpaid", OrderStatus.EXPIRED: "expired"}
-    return names.get(order.status, "ended")
+    return "expired" if order.status is OrderStatus.EXPIRED else "ended"

@@ -41,6 +41,11 @@ def option_name(group: str, choice: str) -> str:
     return " ".join(f"{group}: {choice}".split())
 
 
+def lettering(text: str) -> str:
+    """Reduce a text to its letters and digits, because ``wa.me`` spoils emoji on computers."""
+    return "".join(filter(str.isalnum, text.casefold()))
+
+
 def basket_message(items: Iterable[CartItem], *, shop: str, url: str, language: str) -> str:
     """Write the message for a basket."""
     greeting, source = _WORDS[language]
@@ -80,7 +85,9 @@ def basket_note(text: str, cart: Cart, *, shop: str) -> str:
     url = address[0] if address else ""
     own = {each.format(shop=shop, url=url) for words in _WORDS.values() for each in words}
     own |= {f"+ {option}" for item in cart.items for option in item.options}
-    return "\n".join(line for line in _lines(text) if line not in own and _item(line) is None)
+    own = set(map(lettering, own))
+    added = (line for line in _lines(text) if lettering(line) not in own)
+    return "\n".join(line for line in added if _item(line) is None)
 
 
 def _lines(text: str) -> list[str]:

@@ -71,11 +71,6 @@ def names_other_method(text: str, method: PaymentMethod | None) -> bool:
     )
 
 
-def states_prepayment(text: str) -> bool:
-    """Check that a text names a way to pay in advance, and has no question mark: "bukti tf"."""
-    return "?" not in text and any(not each.is_paid_at_hand_over for each in _wanted(text))
-
-
 def without_method(text: str, method: PaymentMethod | None) -> str:
     """Remove what only repeats the recap's method, as in "ya, COD"."""
     if method is None:

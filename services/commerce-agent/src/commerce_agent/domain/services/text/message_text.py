@@ -37,6 +37,7 @@ _NOTES: Final = {
     "unknown": "it could not be decrypted, see the shop's phone",
 }
 _MAX_DETAIL_LENGTH: Final = 200
+_MAX_CAPTION_LENGTH: Final = 600
 _QUOTE: Final = re.compile(r"\A\[in reply to: ([^\]]*)\]\n")
 
 
@@ -87,11 +88,34 @@ def describes_file(text: str) -> bool:
 
 
 def text_for_agent(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
-    """Render a message for the agent, preceded by the text that it quotes, if any."""
-    text = as_typed(content_type, body, content)
+    """Render a message for the agent, preceded by what it points to, if anything."""
+    return quote_line(content) + as_typed(content_type, body, content)
+
+
+def quote_line(content: Mapping[str, Any]) -> str:
+    """Describe the message, Status or ad that a message points to, in a line of its own."""
     quoted = content.get("quoted")
-    quote = _clean(quoted.get("text")) if isinstance(quoted, dict) else ""
-    return f"[in reply to: {quote}]\n{text}" if quote else text
+    if not isinstance(quoted, dict):
+        return ""
+    kinds = (
+        "the shop's ad" if "referral" in content else "",
+        "the shop's Status" if quoted.get("status") else "",
+        _NAMES.get(quoted.get("type", ""), ""),
+    )
+    label = ", ".join(filter(None, kinds))
+    words = _clean(quoted.get("text"), _MAX_CAPTION_LENGTH if label else _MAX_DETAIL_LENGTH)
+    if not (label or words):
+        label = "a Status or message that you cannot see; ask for a screenshot if you need it"
+    return f"[in reply to: {f'({label}) {words}'.strip() if label else words}]\n"
+
+
+def image_of_message(content_type: str, content: Mapping[str, Any]) -> str | None:
+    """Return the path of the stored image that a message carries, or else points to."""
+    own = content.get("file", {})
+    # "document" covers a screenshot that was sent as a file
+    is_image = own.get("type") == "image" and content_type != "sticker"
+    path: str | None = (is_image and own.get("path")) or content.get("quoted", {}).get("path")
+    return path
 
 
 def without_quote(text: str) -> str:
@@ -136,6 +160,6 @@ def _contact(contact: Mapping[str, Any]) -> str:
     return " ".join([_clean(contact.get("name")), *numbers]).strip()
 
 
-def _clean(value: object) -> str:
+def _clean(value: object, max_length: int = _MAX_DETAIL_LENGTH) -> str:
     words = str(value or "").replace("[", "(").replace("]", ")").split()
-    return " ".join(words)[:_MAX_DETAIL_LENGTH]
+    return " ".join(words)[:max_length]

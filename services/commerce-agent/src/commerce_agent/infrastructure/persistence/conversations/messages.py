@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from sqlalchemy import Row, and_, case, exists, func, literal, or_, select, text, update
+from sqlalchemy import Row, and_, case, exists, func, literal, null, or_, select, text, update
 from sqlalchemy.dialects.postgresql import JSONB, insert
 
 from commerce_agent.application.ports.channels import FileReference
@@ -21,6 +21,7 @@ from commerce_agent.application.ports.conversations.message_store import (
 )
 from commerce_agent.domain.services.inbound.auto_replies import AutoReply, ChatLine, TextUse
 from commerce_agent.domain.services.text.message_text import TRANSCRIPT
+from commerce_agent.domain.value_objects.catalogue.shown import SHOWS
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.tables import (
@@ -28,10 +29,12 @@ from commerce_agent.infrastructure.persistence.tables import (
     message_anomalies,
     messages,
 )
+from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, new_id
 from shared.persistence.current_number import FROM_CURRENT_NUMBER
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.tables import sends
+from shared.waha.quotes import STATUS_CHAT
 
 _ORIGINAL = "original_body"
 """The ``content`` key that holds an edited message's original text."""
@@ -143,6 +146,23 @@ class SqlMessageStore(TenantStore):
             query = query.where(messages.c.direction == direction)
         row = (await self._connection.execute(query)).one_or_none()
         return None if row is None else _stored(row)
+
+    async def find_quoted(
+        self, conversation_id: ConversationId, native_id: str
+    ) -> PendingMessage | None:
+        m, s = messages.c, sends.c
+        received = select(m.id, m.content_type, m.body, m.content, m.reply_to, m.sent_at).where(
+            *self._of(conversation_id), m.native_id == native_id, m.revoked_at.is_(None)
+        )
+        content = func.jsonb_build_object(_FILE, s.media, SHOWS, s.media[SHOWS])
+        kind = func.coalesce(s.media["type"].astext, "text")
+        sent = (
+            select(s.id, kind, s.body, func.jsonb_strip_nulls(content), null(), s.created_at)
+            .where(s.tenant_id == self._tenant_id, s.conversation_id == conversation_id)
+            .where(or_(s.native_id == native_id, s.echoed_id == native_id))
+        )
+        row: Any = (await self._connection.execute(received.union_all(sent))).first()
+        return None if row is None else _waiting(row)
 
     async def add(self, message: NewMessage) -> bool:
         return bool(await _ADD_ONCE.fetch(self._connection, self._insert_values(message)))
@@ -260,8 +280,7 @@ class SqlMessageStore(TenantStore):
     async def mark_automatic(
         self, conversation_id: ConversationId, message_id: MessageId, how: AutoReply
     ) -> None:
-        marked = messages.c.content.op("||")(literal({AUTOMATIC: how.value}, JSONB))
-        await self._update(message_id, content=marked)
+        await self.add_content(message_id, {AUTOMATIC: how.value})
         await self._connection.execute(
             update(messages)
             .where(*self._of(conversation_id), messages.c.answered_by == message_id)
@@ -337,8 +356,15 @@ class SqlMessageStore(TenantStore):
             .where(messages.c.tenant_id == self._tenant_id, messages.c.id == message_id)
         )
         row = (await self._connection.execute(query)).one_or_none()
-        media = row.content.get("media") if row is not None else None
-        if row is None or media is None or _FILE in row.content or row.revoked_at is not None:
+        if row is None or _FILE in row.content or row.revoked_at is not None:
+            return None
+        media, quoted = row.content.get("media"), row.content.get(QUOTED_MEDIA)
+        if media is not None:
+            chat, native_id, from_me = row.address, row.native_id, row.direction == "out"
+        elif quoted is not None:  # the shop posted it, or the chat would have it
+            chat = STATUS_CHAT if row.content["quoted"].get("status") else row.address
+            media, native_id, from_me = quoted, row.content["quoted"]["id"] or "", True
+        else:
             return None
         is_accepted = row.direction == "in" and row.answered_how != MessageResolution.REFUSED
         may_be_proof = is_accepted and row.content_type in ("image", "document")
@@ -346,15 +372,13 @@ class SqlMessageStore(TenantStore):
             channel_id=row.channel_id,
             conversation_id=row.conversation_id,
             wanted=FileReference(
-                chat=row.address,
-                native_id=row.native_id,
-                from_me=row.direction == "out",
-                path=media.get("path"),
+                chat=chat, native_id=native_id, from_me=from_me, path=media.get("path")
             ),
             filename=media.get("filename"),
             is_customer_voice_note=is_accepted and row.content_type == "voice",
             proof_from=row.customer_id if may_be_proof else None,
             caption=row.body or "",
+            quoted=quoted,
         )
 
     async def recent_from_customer(
@@ -379,8 +403,12 @@ class SqlMessageStore(TenantStore):
         return await self._connection.scalar(query) is not None
 
     async def record_download(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
-        noted = messages.c.content.op("||")(literal({_FILE: dict(kept)}, JSONB))
-        await self._update(message_id, content=noted)
+        rest = messages.c.content.op("-")(literal(QUOTED_MEDIA)).self_group()
+        await self._update(message_id, content=rest.op("||")(literal({_FILE: dict(kept)}, JSONB)))
+
+    async def add_content(self, message_id: MessageId, entries: Mapping[str, Any]) -> None:
+        merged = messages.c.content.op("||")(literal(dict(entries), JSONB))
+        await self._update(message_id, content=merged)
 
     async def pending_voice_note(self, message_id: MessageId) -> PendingVoiceNote | None:
         query = select(messages).where(
@@ -399,8 +427,7 @@ class SqlMessageStore(TenantStore):
         )
 
     async def save_transcript(self, message_id: MessageId, transcript: Mapping[str, Any]) -> None:
-        noted = messages.c.content.op("||")(literal({TRANSCRIPT: dict(transcript)}, JSONB))
-        await self._update(message_id, content=noted)
+        await self.add_content(message_id, {TRANSCRIPT: dict(transcript)})
 
     async def _update(self, message_id: MessageId, **values: Any) -> None:
         await self._connection.execute(

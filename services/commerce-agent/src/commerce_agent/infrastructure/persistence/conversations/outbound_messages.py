@@ -280,14 +280,6 @@ class SqlSendStore:
             "detail": status.error_detail,
         }
 
-    async def find_text(self, conversation_id: ConversationId, native_id: str) -> str | None:
-        found: str | None = await self._connection.scalar(
-            select(sends.c.body).filter_by(
-                tenant_id=self._tenant_id, conversation_id=conversation_id, native_id=native_id
-            )
-        )
-        return found
-
     async def find_last_choices(self, conversation_id: ConversationId) -> Choices | None:
         stored = await self._connection.scalar(
             select(sends.c.choices)

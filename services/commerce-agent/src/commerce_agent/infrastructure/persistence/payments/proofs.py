@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import asdict, fields
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import RowMapping, Select, func, insert, select, text, update
@@ -13,7 +13,6 @@ from commerce_agent.application.queries.payment_checks import ProofOverview, Unp
 from commerce_agent.domain.entities.payments.proof import PaymentProof, ProofNotFound, ProofStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId
 from commerce_agent.domain.value_objects.order_status import (
-    PAID_STATUSES,
     FulfilmentStatus,
     OrderStatus,
 )
@@ -38,7 +37,6 @@ _UNFILED = text(
     """
 )
 _MAX_ORDERS = 20
-_RECENT_PURCHASE = timedelta(days=30)
 
 
 class SqlPaymentProofStore(TenantStore):
@@ -68,16 +66,6 @@ class SqlPaymentProofStore(TenantStore):
     async def has_unfiled(self, customer_id: CustomerId, *, since: datetime) -> bool:
         values = {"tenant": self._tenant_id, "customer": customer_id, "since": since}
         return await self._connection.scalar(_UNFILED, values) is not None
-
-    async def has_goods(self, customer_id: CustomerId) -> bool:
-        left = (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED)
-        query = (
-            select(orders.c.id)
-            .filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
-            .where(orders.c.fulfilment_status.in_(left), orders.c.status.in_(PAID_STATUSES))
-            .where(orders.c.created_at > func.platform_now() - _RECENT_PURCHASE)
-        )
-        return await self._connection.scalar(query.limit(1)) is not None
 
     async def move(self, source: OrderId, target: OrderId) -> None:
         await self._connection.execute(

@@ -247,6 +247,8 @@ payment_proofs = Table(
     timestamp_column("decided_at"),
     Column("reason", Text, nullable=False, server_default=""),
     timestamp_column("created_at", now=True),
+    Column("read_amount", BigInteger),
+    timestamp_column("read_paid_at"),
     PrimaryKeyConstraint("tenant_id", "id", "order_id"),
     belongs_to("orders", "order_id"),
     CheckConstraint("status in ('waiting', 'approved', 'rejected', 'closed')", name="status"),

@@ -21,6 +21,11 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolRequest,
     ToolResultStep,
 )
+from commerce_agent.domain.value_objects.catalogue.shown import (
+    ShownProduct,
+    shown_products,
+    shows_content,
+)
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.selling import Recap
@@ -29,6 +34,7 @@ from shared.channels.choices import Choices
 from shared.kernel.cart import Cart
 
 _FACTS = TypeAdapter(TurnFacts)
+_SHOWS = TypeAdapter(dict[str, ShownProduct])
 _KINDS: dict[type[JournalStep], str] = {
     CustomerMessageStep: "read",
     ModelResponseStep: "model",
@@ -55,6 +61,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "picture": step.picture,
             **(step.cart.content() if step.cart else {}),
             **({"choice_id": step.choice_id} if step.choice_id else {}),
+            **(shows_content(step.shows) if step.shows else {}),
         }
     if isinstance(step, ModelResponseStep):
         return {
@@ -82,6 +89,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "state": step.state.value if step.state else None,
             "blocks": [_block_to_json(block) for block in step.blocks],
             "images": list(step.images),
+            **({"shows": _SHOWS.dump_python(dict(step.shows), mode="json")} if step.shows else {}),
             "known": _FACTS.dump_python(step.known, mode="json", exclude_defaults=True),
         }
     if isinstance(step, DraftRejectedStep):
@@ -105,6 +113,7 @@ def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
             picture=body.get("picture"),
             cart=Cart.find(body),
             choice_id=body.get("choice_id"),
+            shows=shown_products(body),
         )
     if kind == "model":
         calls = tuple(ToolRequest(**call) for call in body["tool_calls"])
@@ -119,6 +128,7 @@ def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
             state=ConversationState(body["state"]) if body["state"] else None,
             blocks=tuple(_block_from_json(block) for block in body.get("blocks", ())),
             images=tuple(body.get("images", ())),
+            shows=_SHOWS.validate_python(body.get("shows", {})),
             known=_FACTS.validate_python(body.get("known", {})),
         )
     if kind == "check":

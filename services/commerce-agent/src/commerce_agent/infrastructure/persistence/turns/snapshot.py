@@ -23,8 +23,9 @@ from commerce_agent.domain.services.intents.shop_questions import (
     after_recap,
     asks_something_else,
 )
-from commerce_agent.domain.services.text.message_text import as_typed
+from commerce_agent.domain.services.text.message_text import as_typed, image_of_message, quote_line
 from commerce_agent.domain.services.turn_rules import REPLY_LIMIT_WINDOW
+from commerce_agent.domain.value_objects.catalogue.shown import shown_products
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId, TurnId
 from commerce_agent.domain.value_objects.orders.selling import Recap
@@ -115,9 +116,13 @@ _RECAP_MESSAGES = f"""
     FROM (SELECT * FROM sends s
           WHERE s.tenant_id = c.tenant_id AND s.conversation_id = c.id AND s.seq <= recap.seq
           ORDER BY s.seq DESC LIMIT :limit) AS s
-    WHERE reply_id = o.asked_in OR (kind = 'ai' AND strpos(body, '{RECAP_SIGN}') > 0)
+    WHERE (reply_id = o.asked_in OR (kind = 'ai' AND strpos(body, '{RECAP_SIGN}') > 0))
+      AND body IS DISTINCT FROM media #>> '{{shows,products,0,name}}'
 """  # noqa: S608 - constants
-"""The messages of the recap's reply and earlier recaps, since one recap may be shown twice."""
+"""The messages of the recap's reply and earlier recaps, since one recap may be shown twice.
+
+A photo with only its product's name is left out: a yes that quotes it is about the product.
+"""
 _PENDING_RECAP = f"""
     SELECT jsonb_build_object(
         'order', o.id, 'digest', o.shown_digest, 'reply', o.asked_in, 'note', o.note,
@@ -304,9 +309,15 @@ def _waiting(
 
 def _history(rows: Any) -> tuple[HistoryMessage, ...]:
     history = []
-    for by, *content, sent_at in rows:
-        text, at = as_typed(*content), datetime.fromisoformat(sent_at)
-        if by == "broadcast":
+    for by, kind, body, content, sent_at in rows:
+        text, at = as_typed(kind, body, content), datetime.fromisoformat(sent_at)
+        if by == "customer" and (text or "quoted" in content):
+            quote, shows = quote_line(content), shown_products(content)
+            image = image_of_message(kind, content)
+            history.append(
+                HistoryMessage(by=by, text=text, at=at, quote=quote, picture=image, shows=shows)
+            )
+        elif by == "broadcast":
             # staff wrote it, so its offers are facts that a reply may repeat
             history.append(HistoryMessage(by="platform", text=broadcast_note(at), at=at))
             history.append(HistoryMessage(by="staff", text=text, at=at))

@@ -74,13 +74,14 @@ async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
     order = await view.order_queries.get(view.tenant_id, order_id)
     proofs = await view.payment_checks.of_order(view.tenant_id, order_id)
     waiting = [each for each in proofs if each.proof.status is ProofStatus.WAITING]
-    sent_at = waiting[-1].proof.created_at.astimezone(view.zone) if waiting else None
+    row = waiting[-1] if waiting else None
     return view.fragment(
         "console/orders/dialogs/approve_proof.html",
         order=order,
         accounts=await account_names(view),
-        row=waiting[-1] if waiting else None,
-        sent_at=sent_at and f"{sent_at:%Y-%m-%dT%H:%M}",
+        row=row,
+        amount=row and row.likely_amount(order),
+        sent_at=row and f"{row.likely_time(order).astimezone(view.zone):%Y-%m-%dT%H:%M}",
     )
 
 

@@ -43,6 +43,10 @@ class PaymentProofResponse(common.ResponseBody):
     decided_at: datetime | None
     reason: str
     created_at: datetime
+    read_amount: int | None = Field(
+        default=None, description="What a model read from the image, in minor units. Unchecked."
+    )
+    read_paid_at: datetime | None = Field(default=None, description="The time that it read.")
 
     @classmethod
     def of(cls, overview: ProofOverview) -> "PaymentProofResponse":

@@ -1,0 +1,12 @@
+"""Port for reading an image that may be a receipt."""
+
+from typing import Protocol
+
+from commerce_agent.domain.entities.payments.proof import ReceiptReading
+from commerce_agent.domain.entities.tenant import Tenant
+
+
+class ReceiptReader(Protocol):
+    async def read(self, tenant: Tenant, image: bytes) -> ReceiptReading | None:
+        """Ask the shop's model. ``None`` if it cannot look now, or gives no usable result."""
+        ...

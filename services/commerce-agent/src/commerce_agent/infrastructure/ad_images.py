@@ -1,0 +1,50 @@
+"""Download the image of a click-to-WhatsApp ad from Meta's servers."""
+
+import asyncio
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Final
+
+import httpx2
+
+from commerce_agent.application.ports.channels import FileGone
+from commerce_agent.application.services.inbound.attachments import MAX_ATTACHMENT_BYTES
+from commerce_agent.domain.entities.channels.channel import Channel
+from shared.kernel.errors import DomainError
+from shared.security.outbound import open_client
+from shared.waha.client import read_at_most
+
+_META_HOSTS: Final = (".fbcdn.net", ".cdninstagram.com", ".fbsbx.com", ".whatsapp.net")
+_TIMEOUT: Final = timedelta(seconds=10)
+
+
+@dataclass(frozen=True, slots=True)
+class HttpAdImages:
+    """HTTP implementation of `AdImages`. It sends no credentials.
+
+    The customer's device supplies the URL, so only Meta and the channel's own server are asked.
+    """
+
+    allow_hosts: Sequence[str] = ()
+
+    async def fetch(self, channel: Channel, url: str) -> bytes:
+        try:
+            address, own = httpx2.URL(url), httpx2.URL(channel.base_url or "")
+            is_meta = address.scheme == "https" and address.host.endswith(_META_HOSTS)
+            if not (is_meta or (own.host and address.netloc == own.netloc)):
+                raise FileGone
+            async with (
+                asyncio.timeout(_TIMEOUT.total_seconds()),
+                open_client(self.allow_hosts, timeout=_TIMEOUT) as client,
+                client.stream("GET", address) as response,
+            ):
+                return await read_at_most(response.raise_for_status(), MAX_ATTACHMENT_BYTES)
+        except (
+            TimeoutError,
+            ValueError,
+            httpx2.HTTPError,
+            httpx2.InvalidURL,
+            DomainError,
+        ) as error:
+            raise FileGone from error
