@@ -20,6 +20,7 @@ from tests.support.fakes.fake_meta import FakeMeta
 from tests.support.fakes.waha_webhooks import CUSTOMER, file
 from tests.support.gateway.staff import token_of
 from tests.support.images import product_photo, screenshot_of
+from tests.support.servers.stack import LONG_LEASES, Stack
 from tests.support.waiting import until
 
 PHOTOS = {"Sage": product_photo(1, (90, 150, 100)), "Marun": product_photo(1, (150, 40, 60))}
@@ -39,7 +40,13 @@ def seller(request):
     """Order the variant that the last image shows, or send both photos when asked for them."""
     if not request.tool_names:
         is_reading = "receipt" in str(request.messages[0]["content"])
-        return json.dumps(RECEIPT) if is_reading else "OK"
+        return (
+            json.dumps(RECEIPT)
+            if is_reading
+            else "Green and yellow"
+            if images_of(request)
+            else "OK"
+        )
     text, results = request.last_user_text, request.tool_results
     if "<customer_message>" not in text:  # the model test
         return "OK" if results else CallTools((request.tool_names[0], {}))
@@ -126,15 +133,33 @@ class CloudCustomer:
         assert response.status_code == 200, response.text
 
 
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def shared_stack(tmp_path_factory, embedded_postgres):
+    """A stack with the LLM worker, which runs the console's model test."""
+    services = ("gateway", "commerce-agent", "messenger", "llm-worker")
+    options = {"services": services, "settings": LONG_LEASES, "postgres": embedded_postgres}
+    async with Stack(tmp_path_factory.mktemp("stack"), **options) as started:
+        yield started
+
+
+async def connect_in_console(shop, llm):
+    http, email = shop.stack.http, await shop.stack.hire(shop.id, name="Sari", role=Role.OWNER)
+    token = (await token_of(http, email))["authorization"].removeprefix("Bearer ")
+    headers = {"cookie": f"session={token}"}
+    page = await http.get("/console/ai", headers=headers)
+    headers["x-form-token"] = re.search(r"\b[0-9a-f]{64}\b", page.text)[0]
+    form = {"provider": "openai_compatible", "model": "no-known-name", "base_url": llm.openai_url}
+    form["api_key"] = "sk-theirs"
+    connected = await http.post("/console/ai/model", data=form, headers=headers)
+    assert connected.is_success, connected.text
+
+
 @pytest_asyncio.fixture(loop_scope="session", params=["waha", "whatsapp_cloud"])
 async def customer(request, stack, waha, llm):
     llm.rule = seller
     shop = await stack.a_shop("butik", waha=waha)
     await add_dress(shop)
-    owner = await token_of(stack.http, await stack.hire(shop.id, name="Sari", role=Role.OWNER))
-    form = {"provider": "openai_compatible", "model": "gpt-5.4-mini", "base_url": llm.openai_url}
-    connected = await stack.http.post("/console/ai/model", data=form, headers=owner)
-    assert connected.is_success, connected.text
+    await connect_in_console(shop, llm)
     await shop.call("PUT", "/payment-methods", {"methods": ["cash"]})
     if request.param == "waha":
         yield WahaCustomer(shop, waha)

@@ -7,18 +7,17 @@ from urllib.parse import quote
 
 import httpx2
 from pydantic import AliasPath, BaseModel, Field
-from sqlalchemy import select, text
+from sqlalchemy import select
 
 from commerce_agent.application.ports.inbound import TRANSCRIPTION_TIMEOUT, TranscriptionRefused
+from commerce_agent.infrastructure.persistence.model_usage import ModelUsage
 from commerce_agent.infrastructure.transcription import HttpTranscriber, post_audio
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.model_capabilities import transcription_model
 from llm_worker.domain.value_objects.preset import Preset, service_hosts
 from llm_worker.domain.value_objects.prices import TokenUsage
 from llm_worker.infrastructure.llm.llm_factory import resolve_key
-from llm_worker.infrastructure.persistence.llm_budget_repository import SqlLLMBudgetRepository
 from llm_worker.infrastructure.persistence.llm_config_repository import load_llm_config
-from llm_worker.infrastructure.persistence.llm_usage import add_usage_sql
 from llm_worker.infrastructure.price_list import audio_cost_nanos, load_price_list, prices_of
 from shared.config.settings import PlatformSettings
 from shared.kernel.errors import Forbidden, Invalid, NotFound
@@ -38,10 +37,6 @@ _INSTRUCTION: Final = (
     " Write only the transcript, or [silence] if nobody speaks."
 )
 _FIRST: Final = ("candidates", 0)
-_ADD_USAGE: Final = add_usage_sql(
-    "SELECT CAST(:tenant AS uuid) AS tenant_id, CAST(:tokens AS bigint) AS tokens,"
-    " CAST(:cost AS bigint) AS cost_nanos, 1 AS calls"
-)
 
 
 class _GeminiResponse(BaseModel):
@@ -80,7 +75,7 @@ class ShopTranscriber:
             language = self.settings.transcription.transcription_language
             result = await HttpTranscriber(client, model, language).send(filename, audio, mimetype)
         seconds = result.seconds or len(audio) / _BYTES_PER_SECOND
-        await self._add_usage(round(seconds * _TOKENS_PER_SECOND), audio_cost_nanos(model, seconds))
+        await self._usage.add(round(seconds * _TOKENS_PER_SECOND), audio_cost_nanos(model, seconds))
         return result.text
 
     async def _ask_gemini(
@@ -93,22 +88,19 @@ class ShopTranscriber:
         body = {"contents": [{"parts": [{"text": _INSTRUCTION}, {"inline_data": data}]}]}
         result = await post_audio(client, url, _GeminiResponse, json=body)
         usage = TokenUsage(max(result.read, 0), max(result.total - max(result.read, 0), 0))
-        await self._add_usage(usage.input + usage.output, prices_of(config).cost_nanos(usage))
+        await self._usage.add(usage.input + usage.output, prices_of(config).cost_nanos(usage))
         if result.reason != "STOP":  # a part of the words could mean the opposite of all of them
             raise TranscriptionRefused("the provider blocked or cut off the transcript")
         return result.text
 
     async def _config(self) -> LLMConfig:
+        if await self._usage.is_over_budget():
+            raise TranscriptionRefused("the shop's budget is spent")
         async with Transaction(self.database, self.tenant_id) as tx:
-            budget = SqlLLMBudgetRepository(tx.connection, self.tenant_id)
-            if (await budget.today()).exhausts(await budget.get()):
-                raise TranscriptionRefused("the shop's budget is spent")
             query = select(tenants.c.llm_config_name).where(tenants.c.id == self.tenant_id)
             name = (await tx.connection.execute(query)).scalar_one()
             return await load_llm_config(tx.connection, self.tenant_id, name, self.keys)
 
-    async def _add_usage(self, tokens: int, cost_nanos: int) -> None:
-        async with Transaction(self.database, self.tenant_id) as tx:
-            values = {"tenant": self.tenant_id, "tokens": tokens, "cost": cost_nanos}
-            await tx.connection.execute(text(_ADD_USAGE), values)
-            await tx.commit()
+    @property
+    def _usage(self) -> ModelUsage:
+        return ModelUsage(self.database, self.tenant_id)
