@@ -24,6 +24,7 @@ SCENARIOS = {
     "search": "bench.scenarios.search:Search",
     "storefront": "bench.scenarios.storefront:Storefront",
     "knowledge": "bench.scenarios.knowledge:Knowledge",
+    "images": "bench.scenarios.images:Images",
     "in-flight": "bench.scenarios.in_flight:InFlight",
     "jobs": "bench.scenarios.jobs:Jobs",
     "scaling": "bench.scenarios.scaling:Scaling",
@@ -60,6 +61,7 @@ def _run(
             scale=arguments.scale,
             facqa=arguments.facqa,
             titles=arguments.titles,
+            photos=arguments.photos,
             folder=Path(folder),
             say=lambda text: console.print(f"[dim]{text}[/]", highlight=False),
             notes=notes,
@@ -92,6 +94,7 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--scale", type=float, default=1.0, help="size of the long scenarios (1)")
     parser.add_argument("--facqa", type=Path, metavar="FOLDER", help="questions for `knowledge`")
     parser.add_argument("--titles", type=Path, metavar="FILE", help="products for `search`")
+    parser.add_argument("--photos", type=Path, metavar="FOLDER", help="photos for `images`")
     parser.add_argument("--results", type=Path, default=report.RESULTS, metavar="FOLDER")
     parser.add_argument("--date", help="name of the result file (today)")
     return parser

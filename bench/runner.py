@@ -20,6 +20,7 @@ class Options:
     scale: float = 1.0
     facqa: Path | None = None
     titles: Path | None = None
+    photos: Path | None = None
     folder: Path
     say: Callable[[str], None] = print
     notes: dict[str, str] = field(default_factory=dict)

@@ -17,18 +17,20 @@ cv2.setNumThreads(1)
 
 Array: TypeAlias = np.ndarray[Any, np.dtype[Any]]
 
-_KEYPOINT: Final = np.dtype([("position", "<f2", 2), ("descriptor", "<u2", 16)])
+_WORDS: Final = 16
+_KEYPOINT: Final = np.dtype([("position", "<f2", 2), ("descriptor", "<u2", _WORDS)])
 _PHOTO_SIDE, _PHOTO_KEYPOINTS = 400, 500
-_QUERY_SIDE, _QUERY_KEYPOINTS = 700, 2500
+_IMAGE_SIDE, _IMAGE_KEYPOINTS = 700, 2500
 _THUMBNAIL_SCALE: Final = 0.2
 _MAX_CANDIDATES: Final = 24
-_MAX_VOTE_BITS: Final = 40
-_MIN_INLIERS: Final = 6
+_MAX_DIFFERENT_BITS: Final = 44
+_MIN_INLIERS: Final = 5
 _MIN_VISIBLE: Final = 0.3
-_MIN_AGREEMENT: Final = 0.6
-_COLOUR_TOLERANCE: Final = 24
-_MIN_DIFFERENCE: Final = 14
+_MIN_SCORE: Final = 0.6
+_MAX_ERROR, _MIN_DIFFERENCE = 24, 14
+"""Levels out of 255 in any colour channel: between image and photo, and between two photos."""
 _MIN_DIFFERENT_AREA: Final = 0.02
+"""Two photos that differ in less are copies, and both are found."""
 
 
 def extract(data: bytes) -> tuple[bytes, bytes]:
@@ -53,58 +55,57 @@ class PhotoSearch:
     """The search in one image. It reads the catalogue in batches and keeps only the candidates."""
 
     def __init__(self, data: bytes) -> None:
-        pixels = _decode(data, _QUERY_SIDE)
+        pixels = _decode(data, _IMAGE_SIDE)
         self._pixels = np.zeros((64, 64, 3), np.uint8) if pixels is None else pixels
-        self._keypoints = _keypoints(self._pixels, _QUERY_KEYPOINTS)
+        self._keypoints = _keypoints(self._pixels, _IMAGE_KEYPOINTS)
+        self._by_word = np.full((_WORDS, 1 << 16), -1, np.int16)
+        for table, words in zip(self._by_word, self._keypoints["descriptor"].T, strict=True):
+            table[words] = np.arange(len(words))
         self._candidates: list[tuple[float, str, tuple[bytes, bytes]]] = []
 
     def add(self, photos: Mapping[str, tuple[bytes, bytes]]) -> None:
-        """Keep the photos that share most descriptors with the image.
+        """Keep the photos that share most keypoints with the image.
 
-        Only descriptors with one of their 16 words in common are compared (multi-index hashing).
-        A descriptor that many photos have, such as a watermark's, counts for less.
+        A keypoint that many photos have, such as a watermark's, counts for less.
         """
-        if not photos or not len(self._keypoints):
-            return
-        each = [np.frombuffer(keypoints, _KEYPOINT) for keypoints, _ in photos.values()]
-        theirs = np.concatenate([keypoints["descriptor"] for keypoints in each])
-        owners = np.repeat(np.arange(len(each)), [len(keypoints) for keypoints in each])
-        ours = self._keypoints["descriptor"].copy()
-        shared = np.zeros((len(each), len(ours)), bool)
-        for word in range(16):
-            table = np.full(1 << 16, -1)
-            table[ours[:, word]] = np.arange(len(ours))
-            found = table[theirs[:, word]]
-            hits = np.flatnonzero(found >= 0)
-            bits = np.bitwise_count((theirs[hits] ^ ours[found[hits]]).view(np.uint64)).sum(axis=1)
-            hits = hits[bits <= _MAX_VOTE_BITS]
-            shared[owners[hits], found[hits]] = True
+        stored = [keypoints for keypoints, _ in photos.values()]
+        sizes = [len(each) // _KEYPOINT.itemsize for each in stored]
+        theirs, ours = self._pairs(np.frombuffer(b"".join(stored), _KEYPOINT))
+        shared = np.zeros((len(photos), len(self._keypoints)), bool)
+        shared[np.repeat(np.arange(len(photos)), sizes)[theirs], ours] = True
         votes = (shared / np.maximum(shared.sum(axis=0), 1)).sum(axis=1)
         self._candidates += zip(votes, photos, photos.values(), strict=True)
         self._candidates = sorted(self._candidates, reverse=True)[:_MAX_CANDIDATES]
 
     def paths(self) -> list[str]:
         """Return the photos that the image contains, best first."""
-        placed = [
-            each for _, path, photo in self._candidates if (each := self._place(path, *photo))
-        ]
-        scores = {each.path: self._score(each, placed) for each in placed}
-        found = [path for path, score in scores.items() if score >= _MIN_AGREEMENT]
-        return sorted(found, key=lambda path: -scores[path])
+        placed = [each for _, path, data in self._candidates if (each := self._place(path, *data))]
+        scores = sorted(((self._score(each, placed), each.path) for each in placed), reverse=True)
+        return [path for score, path in scores if score >= _MIN_SCORE]
 
-    def _place(self, path: str, keypoints: bytes, thumbnail: bytes) -> _Placement | None:
-        ours, theirs = self._keypoints, np.frombuffer(keypoints, _KEYPOINT)
-        if len(theirs) < _MIN_INLIERS:
+    def _pairs(self, keypoints: Array) -> Array:
+        """Return the indexes of similar keypoints: a row of the given ones, a row of the image's.
+
+        Only descriptors with a 16-bit word in common are compared (multi-index hashing).
+        """
+        pairs = []
+        for table, words in zip(self._by_word, keypoints["descriptor"].T, strict=True):
+            found = table[words]
+            theirs = np.flatnonzero(found >= 0)
+            ours = found[theirs]
+            different = keypoints["descriptor"][theirs] ^ self._keypoints["descriptor"][ours]
+            bits = np.bitwise_count(different.view(np.uint64)).sum(axis=1)
+            pairs.append(np.stack([theirs, ours])[:, bits <= _MAX_DIFFERENT_BITS])
+        return np.hstack(pairs)
+
+    def _place(self, path: str, stored: bytes, thumbnail: bytes) -> _Placement | None:
+        keypoints = np.frombuffer(stored, _KEYPOINT)
+        theirs, ours = np.unique(self._pairs(keypoints), axis=1)
+        if len(ours) < _MIN_INLIERS:
             return None
-        pairs = cv2.BFMatcher(cv2.NORM_HAMMING, crossCheck=True).match(
-            theirs["descriptor"].copy().view(np.uint8), ours["descriptor"].copy().view(np.uint8)
-        )
-        pairs = sorted(pairs, key=lambda pair: pair.distance)[:100]
-        if len(pairs) < _MIN_INLIERS:
-            return None
-        source = theirs["position"][[pair.queryIdx for pair in pairs]].astype(np.float32)
-        target = ours["position"][[pair.trainIdx for pair in pairs]].astype(np.float32)
-        matrix, inliers = cv2.estimateAffinePartial2D(source * _THUMBNAIL_SCALE, target)
+        source = keypoints["position"][theirs].astype(np.float32) * _THUMBNAIL_SCALE
+        target = self._keypoints["position"][ours].astype(np.float32)
+        matrix, inliers = cv2.estimateAffinePartial2D(source, target)
         if inliers.sum() < _MIN_INLIERS or not 0.5 < np.hypot(*matrix[0, :2]) < 50:
             return None
         return _Placement(path, _read(thumbnail), np.vstack([matrix, (0, 0, 1)]))
@@ -114,22 +115,25 @@ class PhotoSearch:
 
         The first test covers the photo's edges, so a plain background proves nothing. Each other
         covers where the photo differs from a rival in the same place. That leaves out what the two
-        have in common, such as a backdrop, a frame or the pose of two colour variants.
+        have in common, such as a backdrop, a frame or the pose of two colour variants. The centre
+        counts most, because the product is there and a crop takes the margins.
         """
         own, _ = _warp(photo.thumbnail, np.eye(3), photo.thumbnail)
         image, visible = _warp(self._pixels, photo.matrix, own)
-        edges = cv2.morphologyEx(own, cv2.MORPH_GRADIENT, np.ones((3, 3))).max(axis=2) * visible
+        weights = np.outer(*map(np.hanning, visible.shape)) * visible
+        edges = cv2.morphologyEx(own, cv2.MORPH_GRADIENT, np.ones((3, 3))).max(axis=2) * weights
         if visible.mean() < _MIN_VISIBLE or not edges.any():
             return 0
         error = np.abs(image - own).max(axis=2)
-        shares = [np.average(error < _COLOUR_TOLERANCE, weights=edges)]
-        for rival in rivals:
+        score = np.average(error < _MAX_ERROR, weights=edges)
+        for rival in rivals if score >= _MIN_SCORE else ():
             other, overlap = _warp(rival.thumbnail, np.linalg.inv(rival.matrix) @ photo.matrix, own)
             difference = np.abs(other - own).max(axis=2)
-            differs = visible & overlap & (difference > _MIN_DIFFERENCE)
-            if differs.mean() > _MIN_DIFFERENT_AREA:
-                shares.append((error < difference / 2)[differs].mean())
-        return float(min(shares))
+            differs = weights * overlap * (difference > _MIN_DIFFERENCE)
+            is_in_same_place = np.average(overlap, weights=weights) > 0.8
+            if is_in_same_place and differs.sum() > _MIN_DIFFERENT_AREA * weights.sum():
+                score = min(score, np.average(error < difference / 2, weights=differs))
+        return float(score)
 
 
 def _decode(data: bytes, side: int) -> Array | None:
