@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from importlib import import_module
 from types import ModuleType
-from typing import Final, TypeVar
+from typing import TYPE_CHECKING, Final, TypeVar
 
 from commerce_agent.application.queries.product_queries import for_sale
 from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
@@ -17,6 +17,9 @@ from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
 from shared.messaging.port import Claim, Postpone
 from shared.persistence.database import Database
+
+if TYPE_CHECKING:
+    from commerce_agent.infrastructure.images.features import PhotoSearch
 
 _T = TypeVar("_T")
 _PHOTOS_PER_UPDATE: Final = 20
@@ -35,9 +38,10 @@ class OrbImageMatcher:
 
     async def match(self, tenant_id: TenantId, image: bytes) -> Sequence[ShownProduct]:
         await self.update(tenant_id)
-        search = None
+        search: PhotoSearch | None = None
         async for batch in self._features.batches(tenant_id):
-            search = search or await _compute((await _opencv()).PhotoSearch, image)
+            if search is None:
+                search = await _compute((await _opencv()).PhotoSearch, image)
             await _compute(search.add, batch)
         if search is None:
             return []
