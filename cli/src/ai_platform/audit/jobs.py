@@ -107,8 +107,8 @@ RULES = (
     ),
     Rule(
         name="llm-use-miscounted",
-        promise="The usage counted against a budget equals that of the tenant's jobs and"
-        " conversations. It may be higher only for erased customers.",
+        promise="The usage counted against a budget equals that of the tenant's jobs,"
+        " conversations, voice notes and receipts. It may be higher only for erased customers.",
         query="""
             WITH used AS (
                 SELECT tenant_id, tokens_in + tokens_out AS tokens, cost_nanos AS cost
@@ -116,6 +116,9 @@ RULES = (
                 UNION ALL
                 SELECT tenant_id, tokens, cost_nanos
                 FROM removed_job_usage WHERE tenant_id = ANY(:tenants)
+                UNION ALL
+                SELECT tenant_id, other_tokens, other_cost_nanos
+                FROM llm_usage WHERE tenant_id = ANY(:tenants)
                 UNION ALL
                 SELECT tenant_id, coalesce((body->>'tokens_in')::bigint, 0)
                                   + coalesce((body->>'tokens_out')::bigint, 0),

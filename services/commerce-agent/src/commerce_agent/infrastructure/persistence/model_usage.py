@@ -3,10 +3,11 @@
 from dataclasses import dataclass
 from typing import Final
 
-from sqlalchemy import text
+from sqlalchemy import text, update
 
 from llm_worker.infrastructure.persistence.llm_budget_repository import SqlLLMBudgetRepository
 from llm_worker.infrastructure.persistence.llm_usage import add_usage_sql
+from llm_worker.infrastructure.persistence.tables import llm_usage
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -32,5 +33,13 @@ class ModelUsage:
     async def add(self, tokens: int, cost_nanos: int) -> None:
         async with Transaction(self.database, self.tenant_id) as tx:
             values = {"tenant": self.tenant_id, "tokens": tokens, "cost": cost_nanos}
-            await tx.connection.execute(text(_ADD), values)
+            day = await tx.connection.scalar(text(f"{_ADD} RETURNING day"), values)
+            await tx.connection.execute(
+                update(llm_usage)
+                .filter_by(tenant_id=self.tenant_id, day=day)
+                .values(
+                    other_tokens=llm_usage.c.other_tokens + tokens,
+                    other_cost_nanos=llm_usage.c.other_cost_nanos + cost_nanos,
+                )
+            )
             await tx.commit()

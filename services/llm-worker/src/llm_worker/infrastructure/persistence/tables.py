@@ -161,10 +161,12 @@ llm_usage = Table(
     Column("tokens", BigInteger, nullable=False, server_default="0"),
     Column("cost_nanos", BigInteger, nullable=False, server_default="0"),
     Column("calls", BigInteger, nullable=False, server_default="0"),
+    Column("other_tokens", BigInteger, nullable=False, server_default="0"),
+    Column("other_cost_nanos", BigInteger, nullable=False, server_default="0"),
     PrimaryKeyConstraint("tenant_id", "day"),
     CheckConstraint("tokens >= 0 and cost_nanos >= 0 and calls >= 0", name="counts"),
 )
-"""Each tenant's usage per day in its time zone."""
+"""Each tenant's usage per day in its time zone. ``other_…`` is the part of no job or turn."""
 
 removed_job_usage = Table(
     "removed_job_usage",
