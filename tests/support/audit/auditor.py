@@ -61,8 +61,9 @@ _DAYS = """
                     coalesce(sum(tokens) FILTER (WHERE first = last), 0) AS sure_tokens,
                     coalesce(sum(cost) FILTER (WHERE first = last), 0) AS sure_cost
              FROM used WHERE tenant_id = u.tenant_id AND u.day BETWEEN first AND last) d
-    WHERE u.tenant_id = ANY($1) AND (u.tokens - u.other_tokens NOT BETWEEN d.sure_tokens AND d.tokens
-                   OR u.cost_nanos - u.other_cost_nanos NOT BETWEEN d.sure_cost AND d.cost)
+    WHERE u.tenant_id = ANY($1)
+      AND (u.tokens - u.other_tokens NOT BETWEEN d.sure_tokens AND d.tokens
+           OR u.cost_nanos - u.other_cost_nanos NOT BETWEEN d.sure_cost AND d.cost)
     """
 """A job that began before midnight counts when its run has ended."""
 
