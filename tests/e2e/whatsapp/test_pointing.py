@@ -168,7 +168,6 @@ async def customer(request, stack, waha, llm):
         body = {"kind": "whatsapp_cloud", "name": "Resmi", "base_url": meta.url} | CREDENTIALS
         channel = await shop.call("POST", "/channels", body)
         yield CloudCustomer(shop, meta, httpx2.URL(channel["webhook_url"]).path)
-        await shop.call("DELETE", f"/channels/{channel['id']}")  # the number is used again
 
 
 async def add_dress(shop):

@@ -225,7 +225,7 @@ async def test_a_reading_fills_the_form_and_is_marked(http, orders_api, shop, uo
     assert "2020-01-02T" not in form  # before the order, so it would change a past day's books
     assert (await orders_api.must("GET", f"/orders/{order['id']}"))["status"] == "confirmed"
 
-    other = await place(orders_api, "cash")
+    other = await place(orders_api, "cod")
     await prove(caption=f"{order['number']} dan {other['number']}", amount=88_000)
     assert len((await orders_api.must("GET", "/payment-proofs"))["data"]) == 3
     assert 'value="88.000"' not in await text_of(http, dialog, owner)  # it is the sum of both
