@@ -65,14 +65,17 @@ def normalize_stored(data: bytes) -> bytes | None:
     return None
 
 
-async def normalized_copy(store: MediaStore, path: str, original: bytes) -> bytes | None:
+async def normalized_copy(
+    store: MediaStore, path: str, original: bytes, *, converting: asyncio.Lock | None = None
+) -> bytes | None:
     """Run `normalize_stored` once for a public image, keeping the result beside it."""
     copy = f"{path}.normalized"
-    data = await store.find(copy)
-    if data is None and (data := await asyncio.to_thread(normalize_stored, original)):
+    if (data := await store.find(copy)) is None:
+        async with converting or nullcontext():
+            data = await asyncio.to_thread(normalize_stored, original) or b""
         with suppress(Unavailable):  # a read-only folder is still served
-            await store.put(copy, data)
-    return data
+            await store.put(copy, data)  # empty for a damaged image, which is then not tried again
+    return data or None
 
 
 def is_normalized(data: bytes) -> bool:

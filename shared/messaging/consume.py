@@ -242,7 +242,8 @@ class _Worker:
 
     async def _handle_in_background(self, claim: Claim, route: Route) -> str:
         """Give the task's slot back and wait for a background slot, first come, first served."""
-        held = sum(each.tenant_id == claim.tenant_id for each in self._background)
+        same = (claim.tenant_id, claim.kind)  # long tasks of one kind must not hold up another
+        held = sum((each.tenant_id, each.kind) == same for each in self._background)
         if held >= BACKGROUND_SLOTS_PER_TENANT:
             delay = timedelta(seconds=0.5) + delay_while_unavailable(claim.age / 2, None, self._rng)
             await self._settle(lambda: self._queue.set_aside(claim, delay=delay))

@@ -14,10 +14,11 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.infrastructure.ad_images import HttpAdImages
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.channels.capabilities import ChannelKind
 from shared.media.folder import MediaFolder
 from shared.waha.errors import WahaUnavailable
 from tests.support.commerce.chat import WahaChatEnv
-from tests.support.fakes.fake_waha import FakeWaha, Status
+from tests.support.fakes.fake_waha import Status
 from tests.support.fakes.waha_webhooks import CUSTOMER, file, new_native_id
 
 JPEG = b"\xff\xd8\xff\xe0 a photo"
@@ -75,19 +76,15 @@ async def test_a_status_is_looked_up_and_else_kept_as_its_thumbnail(waha_env, is
     assert await waha_env.chat_env.count("messages", "content ? 'quoted_media'") == 0
 
 
-async def test_an_ad_cannot_name_another_server(waha_env):
-    async with FakeWaha() as other:
-        ad = {"title": "Promo", "thumbnailUrl": f"{other.url}/api/files/default/photo.jpg"}
-        data = {"message": {"extendedTextMessage": {"contextInfo": {"externalAdReply": ad}}}}
-        channel = SimpleNamespace(base_url=waha_env.waha.url)
-        with pytest.raises(FileGone):
-            await HttpAdImages([other.host]).fetch(channel, ad["thumbnailUrl"])
+@pytest.mark.parametrize("kind", [ChannelKind.WAHA, ChannelKind.WHATSAPP_CLOUD])
+async def test_an_ad_cannot_name_a_server_other_than_metas(waha_env, kind):
+    waha = waha_env.waha
+    channel = SimpleNamespace(kind=kind, base_url=waha.url if kind is ChannelKind.WAHA else None)
 
-        await waha_env.chat_env.deliver(waha_env.chat_env.hooks.message("info", _data=data))
-        await waha_env.chat_env.drain()
+    with pytest.raises(FileGone):
+        await HttpAdImages([waha.host]).fetch(channel, f"{waha.url}{AT}")
 
-    assert (other.calls, await waha_env.kept()) == ([], {"problem": "file_gone"})
-    assert await waha_env.chat_env.bubbles()
+    assert waha.calls == []
 
 
 async def test_missing_or_invalid_file_is_recorded_as_a_problem(waha_env: WahaChatEnv) -> None:

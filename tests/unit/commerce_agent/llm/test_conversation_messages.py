@@ -16,6 +16,7 @@ from commerce_agent.infrastructure.llm.prompts import SHOP_WROTE_FIRST
 from llm_worker.infrastructure.llm.prompts import messages_for_model
 from tests.support.commerce.agent_shop import (
     CONFIG,
+    NOW,
     AgentShop,
     MemoryCatalogue,
     a_product,
@@ -194,3 +195,14 @@ def test_a_picture_stands_beside_its_words_for_models_that_see() -> None:
     seeing, other = replace(CONFIG, sees_images=True), CONFIG
     assert messages_for_model(seeing, messages) is messages
     assert messages_for_model(other, messages)[-1].content == words["text"]
+
+
+def test_an_image_that_is_quoted_again_is_sent_once_with_the_latest_quote():
+    earlier = HistoryMessage(by="customer", text="[picture]", at=NOW, picture="a.jpg")
+    turn = a_turn(history=(earlier, HistoryMessage(by="ai", text="Ya?", at=NOW)) * 2)
+    urls = {"a.jpg": "data:image/jpeg;base64,AAAA"}
+
+    for step, place in ((customer_step("itu"), 1), (customer_step("ini", picture="a.jpg"), 5)):
+        messages = build_messages(turn, [step], "id", history=12, pictures=urls)
+
+        assert [at for at, each in enumerate(messages) if isinstance(each.content, list)] == [place]

@@ -10,7 +10,7 @@ import httpx2
 
 from commerce_agent.application.ports.channels import FileGone
 from commerce_agent.application.services.inbound.attachments import MAX_ATTACHMENT_BYTES
-from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
 from shared.kernel.errors import DomainError
 from shared.security.outbound import open_client
 from shared.waha.client import read_at_most
@@ -23,7 +23,7 @@ _TIMEOUT: Final = timedelta(seconds=10)
 class HttpAdImages:
     """HTTP implementation of `AdImages`. It sends no credentials.
 
-    The customer's device supplies the URL, so only Meta and the channel's own server are asked.
+    The customer's device supplies the URL, so only Meta or its configured stand-in is asked.
     """
 
     allow_hosts: Sequence[str] = ()
@@ -32,7 +32,10 @@ class HttpAdImages:
         try:
             address, own = httpx2.URL(url), httpx2.URL(channel.base_url or "")
             is_meta = address.scheme == "https" and address.host.endswith(_META_HOSTS)
-            if not (is_meta or (own.host and address.netloc == own.netloc)):
+            is_stand_in = (
+                channel.kind is ChannelKind.WHATSAPP_CLOUD and address.netloc == own.netloc
+            )
+            if not (is_meta or is_stand_in):
                 raise FileGone
             async with (
                 asyncio.timeout(_TIMEOUT.total_seconds()),

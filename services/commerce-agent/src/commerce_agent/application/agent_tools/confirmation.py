@@ -138,6 +138,8 @@ def _last_reply(history: Sequence[HistoryMessage], incoming: Sequence[CustomerMe
     reply = "\n".join(each.text for each in reversed(parts) if _is_part(each, parts[0]))
     for each in incoming if parts else ():
         quote = quoted_text(each.text).rsplit(" ", 1)[0]  # its last word may be cut off
+        if any(quoted_text(each.text) == product.name for product in each.shows):
+            return ""  # it points at a product's photo, and not at the question
         if each.at <= parts[0].at or (each.reply_to and not consent.is_quote(quote, reply)):
             return ""
     return reply

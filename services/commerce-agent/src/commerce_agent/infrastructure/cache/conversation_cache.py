@@ -9,8 +9,8 @@ from shared.cache.port import Cache
 from shared.kernel.ids import ConversationId, TenantId
 
 _FORMAT_VERSION = 2
-_HISTORY = TypeAdapter(CachedHistory)
 """The version of the stored format. It is part of the key."""
+_HISTORY = TypeAdapter(CachedHistory)
 
 
 class ConversationCache:

@@ -18,7 +18,12 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Turn,
 )
 from commerce_agent.domain.services.text.untrusted import neutralize
-from commerce_agent.infrastructure.llm.journal_view import Exchange, exchanges, opening_messages
+from commerce_agent.infrastructure.llm.journal_view import (
+    Exchange,
+    customer_messages,
+    exchanges,
+    opening_messages,
+)
 from commerce_agent.infrastructure.llm.prompts import (
     IMAGE_NOTE,
     MATCH_NOTE,
@@ -59,7 +64,9 @@ def build_messages(
     recent = turn.history[-history:] if history else ()
     before = turn.history[: len(turn.history) - len(recent)] if history else ()
     data = HumanMessage(turn_data(turn, language, overview))
-    conversation = [*_summary(before), *_history(recent, pictures), *_turn(steps, pictures, data)]
+    current = {each.picture for each in customer_messages(steps)}
+    earlier = {path: url for path, url in pictures.items() if path not in current}
+    conversation = [*_summary(before), *_history(recent, earlier), *_turn(steps, pictures, data)]
     if not isinstance(conversation[0], HumanMessage):
         # some providers need a user message first
         conversation.insert(0, HumanMessage(SHOP_WROTE_FIRST))
@@ -84,11 +91,12 @@ def _summary(before: Sequence[HistoryMessage]) -> Iterator[BaseMessage]:
         yield HumanMessage(wrap_customer_text(f"(earlier) {note}"))
 
 
-def _history(history: Iterable[HistoryMessage], images: ImageDataUrls) -> Iterator[BaseMessage]:
+def _history(history: Iterable[HistoryMessage], images: dict[str, str]) -> Iterator[BaseMessage]:
     for each in history:
         if each.by == "customer":
             text = wrap_customer_text(each.quote + each.text, longest=_MAX_HISTORY_LENGTH)
             yield _with_image(text, each, images)
+            images.pop(each.picture or "", None)  # a later quote of it does not repeat it
         elif each.by == "platform":
             yield HumanMessage(f"Note of the shop's software: {each.text[:_MAX_HISTORY_LENGTH]}")
         elif each.text.strip():

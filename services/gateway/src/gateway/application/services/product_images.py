@@ -63,8 +63,7 @@ class ProductImageService:
         """Load an image. Raises `ImageNotFound`, also for private files and other file types."""
         data = await find_public_image(self.store, path)
         if data and not is_normalized(data):
-            async with self._converting:
-                data = await normalized_copy(self.store, path, data)
+            data = await normalized_copy(self.store, path, data, converting=self._converting)
         if data is None or (mimetype := image_type(data)) is None:
             raise ImageNotFound
         return ProductImage(data, mimetype)

@@ -36,6 +36,9 @@ from shared.messaging.port import Claim
 MAX_ATTACHMENT_BYTES: Final = 16_000_000
 """WhatsApp has the same limit for audio and video."""
 _MAX_FILENAME_LENGTH: Final = 120
+_MAX_READINGS_PER_HOUR: Final = 10
+"""Of one customer's images. Staff get the others unread."""
+_HOUR: Final = timedelta(hours=1)
 _RETRY_WINDOW: Final = timedelta(hours=1)
 """Downloads are retried for this long while the server or the media store is unavailable."""
 
@@ -156,8 +159,12 @@ class AttachmentDownloader:
             return None
         async with self.uow(tenant.id) as uow:
             sees = await uow.turn_snapshots.accepts_images(tenant.llm_config_name)
-            is_due = sees and await expects_proof(uow, found.proof_from)
-        return await self.receipts.read(tenant, image) if is_due else None
+            if not (sees and await expects_proof(uow, found.proof_from)):
+                return None
+            recent = await uow.messages.recent_from_customer(found.conversation_id, _HOUR)
+        if sum("file" in each.content for each in recent) >= _MAX_READINGS_PER_HOUR:
+            return None
+        return await self.receipts.read(tenant, image)
 
     async def remove(self, claim: Claim) -> None:
         """Delete the file whose path is the task's key, unless it is not the task's to delete.

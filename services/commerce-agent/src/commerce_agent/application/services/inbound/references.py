@@ -8,6 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any, Final
 
+from commerce_agent.application.ports.conversations.message_store import PendingMessage
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
@@ -26,12 +27,11 @@ async def resolve_references(
     content = dict(event.content)
     if "media" in content:  # a message has one file, and its own comes first
         content.pop(QUOTED_MEDIA, None)
-    if "quoted" in content:
-        await _resolve_quote(uow, conversation, content)
+    original = await _resolve_quote(uow, conversation, content) if "quoted" in content else None
     number = _NUMBER.fullmatch(event.text or "")
     is_typed = event.content_type is ContentType.TEXT and not channel.capabilities.buttons
-    # "2" under a product's photo is a quantity
-    if number and is_typed and SHOWS not in content:
+    is_quantity = original and SHOWS in original.content and "choices" not in original.content
+    if number and is_typed and not is_quantity:
         choices = await uow.sends.find_last_choices(conversation.id)
         if choices and (choice := choices.find_by_number(int(number[1]))):
             return {**content, "row_id": choice.id, "title": choice.title}
@@ -40,18 +40,20 @@ async def resolve_references(
 
 async def _resolve_quote(
     uow: UnitOfWork, conversation: Conversation, content: dict[str, Any]
-) -> None:
-    """Add to ``content`` what the chat has stored of the message that it quotes."""
+) -> PendingMessage | None:
+    """Find the message that ``content`` quotes, and add to it what the chat has stored."""
     quoted = content["quoted"] = {"text": None, **content["quoted"]}
-    original = quoted["id"] and await uow.messages.find_quoted(conversation.id, quoted["id"])
-    if not original:
-        return
+    native_id = quoted["id"]
+    original = await uow.messages.find_quoted(conversation.id, native_id) if native_id else None
+    if original is None:
+        return None
     quoted["text"] = quoted["text"] or original.body or transcript_of(original.content) or None
     if original.content_type in (ContentType.TEXT, "template"):
-        return
+        return original
     quoted["type"] = original.content_type
     content.pop(QUOTED_MEDIA, None)
     if path := image_of_message(original.content_type, {"file": original.content.get("file", {})}):
         quoted |= {"path": path, "message_id": str(original.id)}
         if "media" not in content and "products" in original.content.get(SHOWS, ()):
             content[SHOWS] = original.content[SHOWS]
+    return original

@@ -75,18 +75,16 @@ async def take_proof(
 
     Returns whether staff will check it. The caller commits.
     """
-    is_other = reading is not None and not reading.is_receipt
-    if attachment.proof_from is None or mimetype not in _PROOF_TYPES or is_other:
+    read = reading or ReceiptReading(is_receipt=True)
+    if attachment.proof_from is None or mimetype not in _PROOF_TYPES or not read.is_receipt:
         return False
-    chat, read = attachment.conversation_id, reading or ReceiptReading(is_receipt=False)
+    chat, digest = attachment.conversation_id, sha256(data).hexdigest()
     recent = await uow.messages.recent_from_customer(chat, _CLAIM_WINDOW)
     nearby = (_text(each) for each in _from_previous(recent, [message_id]))
     words = "\n".join((attachment.filename or "", attachment.caption, read.note, *nearby))
-    digest = sha256(data).hexdigest()
     file = ProofFile(message_id, path, mimetype, digest, read.amount, read.paid_at)
-    return await _file(
-        uow, file, attachment.proof_from, chat, words=words, is_claim=read.is_receipt
-    )
+    is_claim = reading is not None
+    return await _file(uow, file, attachment.proof_from, chat, words=words, is_claim=is_claim)
 
 
 async def report_unfiled(uow: UnitOfWork, order: Order) -> None:

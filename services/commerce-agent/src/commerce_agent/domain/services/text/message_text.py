@@ -39,6 +39,7 @@ _NOTES: Final = {
 _MAX_DETAIL_LENGTH: Final = 200
 _MAX_CAPTION_LENGTH: Final = 600
 _QUOTE: Final = re.compile(r"\A\[in reply to: ([^\]]*)\]\n")
+_LABEL: Final = re.compile(r"\A\([^)]*\) ?")
 
 
 def describe(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
@@ -124,9 +125,9 @@ def without_quote(text: str) -> str:
 
 
 def quoted_text(text: str) -> str:
-    """Return the quoted text from the prefix that `text_for_agent` added."""
+    """Return the quoted text from the prefix that `text_for_agent` added, without its label."""
     match = _QUOTE.match(text)
-    return match[1] if match else ""
+    return _LABEL.sub("", match[1]) if match else ""
 
 
 def _detail(content: Mapping[str, Any]) -> str:

@@ -154,7 +154,9 @@ class SqlMessageStore(TenantStore):
         received = select(m.id, m.content_type, m.body, m.content, m.reply_to, m.sent_at).where(
             *self._of(conversation_id), m.native_id == native_id, m.revoked_at.is_(None)
         )
-        content = func.jsonb_build_object(_FILE, s.media, SHOWS, s.media[SHOWS])
+        content = func.jsonb_build_object(
+            _FILE, s.media, SHOWS, s.media[SHOWS], "choices", s.choices
+        )
         kind = func.coalesce(s.media["type"].astext, "text")
         sent = (
             select(s.id, kind, s.body, func.jsonb_strip_nulls(content), null(), s.created_at)
