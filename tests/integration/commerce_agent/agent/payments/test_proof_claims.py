@@ -5,6 +5,7 @@ from functools import partial
 
 import pytest
 
+from commerce_agent.application.ports.channels import FileGone
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.payments.proof import ReceiptReading
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -64,6 +65,21 @@ async def test_words_after_a_photo_file_it_although_the_model_saw_no_receipt(unp
 
         assert "sedang kami cek" in answer
         assert await chat_env.count("payment_proofs") == 1
+
+
+async def test_staff_hear_at_once_of_a_photo_that_cannot_be_fetched(unpaid_order, monkeypatch):
+    async def gone(*_):
+        raise FileGone
+
+    def answer(messages):
+        assert "is not visible to you" in messages[-1].text
+        return says("Fotonya tidak terbuka, boleh kirim ulang?")
+
+    monkeypatch.setattr(Photos, "fetch", gone)
+    async with unpaid_order(answer) as chat_env:
+        assert "kirim ulang" in await send_photo(chat_env, "sdh tf")
+
+        assert await chat_env.count("tickets", "source_key LIKE '%proof_unfiled'") == 1
 
 
 async def test_a_reading_is_kept_and_pays_nothing(unpaid_order):

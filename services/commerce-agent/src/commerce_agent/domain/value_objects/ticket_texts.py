@@ -50,7 +50,7 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         " approve the proof, or return the money and reject the proof.",
     ),
     "proof_unfiled": (
-        "A customer says that they have paid, and sent a file",
+        "A customer sent a file that may be a receipt",
         "They have no order, or the file could not be stored. Look at it in the chat. If the money"
         " has arrived, record it on their order; make the order first if there is none. Then tell"
         " the customer the result.",

@@ -17,6 +17,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     JournalStep,
     Turn,
 )
+from commerce_agent.domain.services.text.message_text import mentions_image
 from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.infrastructure.llm.journal_view import (
     Exchange,
@@ -28,6 +29,7 @@ from commerce_agent.infrastructure.llm.prompts import (
     IMAGE_NOTE,
     MATCH_NOTE,
     SHOP_WROTE_FIRST,
+    UNSEEN_NOTE,
     VOICE_NOTE,
     earlier_note,
     instructions,
@@ -119,7 +121,11 @@ def _turn(
 
 def _customer_message(step: CustomerMessageStep, images: ImageDataUrls) -> HumanMessage:
     text = wrap_customer_text(step.text)
-    return _with_image(f"{text}\n{VOICE_NOTE}" if step.is_untranscribed else text, step, images)
+    if step.is_untranscribed:
+        text = f"{text}\n{VOICE_NOTE}"
+    elif (step.picture or mentions_image(step.text)) and not (step.picture in images or step.shows):
+        text = f"{text}\n{UNSEEN_NOTE}"
+    return _with_image(text, step, images)
 
 
 def _with_image(

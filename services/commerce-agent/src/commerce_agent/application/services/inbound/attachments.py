@@ -12,6 +12,7 @@ from commerce_agent.application.ports.channels import AdImages, ChannelFiles, Fi
 from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.payments.receipt_reader import ReceiptReader
+from commerce_agent.application.services.payments.escalations import escalate_unfiled_proof
 from commerce_agent.application.services.payments.proof_filing import (
     DIGEST,
     expects_proof,
@@ -29,7 +30,14 @@ from shared.kernel.errors import Invalid, Unavailable
 from shared.kernel.ids import TenantId
 from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore, NoMediaFolder
-from shared.media.kinds import file_id_of, file_type, image_type, kind_of, private_path
+from shared.media.kinds import (
+    UNDISPLAYABLE_IMAGES,
+    file_id_of,
+    file_type,
+    image_type,
+    kind_of,
+    private_path,
+)
 from shared.media.shop import ShopMedia
 from shared.messaging.port import Claim
 
@@ -220,6 +228,9 @@ async def _record_download(
     found = await uow.messages.file_of(message_id)
     if found is None:
         return False
+    is_unusable = "problem" in metadata or metadata["mimetype"] in UNDISPLAYABLE_IMAGES
+    if is_unusable and found.proof_from and await expects_proof(uow, found.proof_from):
+        await escalate_unfiled_proof(uow, found.proof_from, found.conversation_id)
     await uow.messages.record_download(message_id, metadata)
     uow.tx.record(
         MessageChanged(

@@ -88,6 +88,13 @@ def describes_file(text: str) -> bool:
     return without_quote(text).startswith(marks)
 
 
+def mentions_image(text: str) -> bool:
+    """Check whether a message, as rendered for the agent, carries or quotes an image."""
+    label = _LABEL.match(match[1]) if (match := _QUOTE.match(text)) else None
+    name = _NAMES["image"]
+    return without_quote(text).startswith(f"[{name}") or (label is not None and name in label[0])
+
+
 def text_for_agent(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
     """Render a message for the agent, preceded by what it points to, if anything."""
     return quote_line(content) + as_typed(content_type, body, content)

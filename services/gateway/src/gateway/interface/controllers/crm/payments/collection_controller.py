@@ -44,7 +44,9 @@ class PaymentProofResponse(common.ResponseBody):
     reason: str
     created_at: datetime
     read_amount: int | None = Field(
-        default=None, description="What a model read from the image, in minor units. Unchecked."
+        default=None,
+        description="What a model read, in minor units: unchecked, and the whole file's amount even"
+        " if it is `also_sent_for` other orders.",
     )
     read_paid_at: datetime | None = Field(default=None, description="The time that it read.")
 
