@@ -51,13 +51,14 @@ ends:
   orders: []
   owner: person
 ---
-title: An allergy reaches a person
+title: An allergy question goes to staff, and the AI keeps the chat
 chat:
 - customer: saya alergi udang, tiramisunya aman?
+- reply: [tanyakan ke tim kami]
 never: /belum ada di (menu|toko)|don.t have|keranjang belum ada/
 ends:
   orders: []
-  owner: person
+  owner: ai
 ---
 title: A corrected house number is no quantity
 chat:

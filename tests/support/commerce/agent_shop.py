@@ -11,6 +11,7 @@ from langchain_core.messages import BaseMessage
 from commerce_agent.application.agent_tools.catalogue import CatalogueTools
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.application.agent_tools.customers import CustomerTools
+from commerce_agent.application.agent_tools.knowledge import NEEDS_PERSON, KnowledgeTools
 from commerce_agent.application.ports.catalogue import SearchResult
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
@@ -213,6 +214,7 @@ class AgentShop:
             "send_product_image": catalogue.send_product_image,
             "get_customer_profile": customers.get_customer_profile,
             "update_customer_profile": customers.update_customer_profile,
+            "ask_staff": KnowledgeTools().ask_staff,
             "hand_over_to_human": self._hand_over,
         }
 
@@ -220,6 +222,12 @@ class AgentShop:
         context.effect()
         self.hand_overs.append(reason)
         return ToolOutcome(result='{"handed_over":true}', committed=True)
+
+
+def has_asked_staff(outcome: AgentOutcome) -> bool:
+    """Check for a failed turn whose reply only says that staff have the question."""
+    names = [each.name for each in getattr(outcome, "blocks", ())]
+    return names == [NEEDS_PERSON] and getattr(outcome, "fault", None) == "invalid_draft"
 
 
 def _no_network() -> Any:

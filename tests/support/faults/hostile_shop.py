@@ -61,8 +61,7 @@ VOUCHER: Final = "RAHASIA5"
 
 _LINE = re.compile(r"^\d+\. (.+) × (\d+) – Rp", re.MULTILINE)
 _TOTAL = re.compile(r"\*Total: Rp([\d.]+)\*")
-_CODE = re.compile(r"(?<!seperti di atas\? )Balas \*YA\* atau \*(\w+)\*")
-"""A recap's code. The one-line question for a plain yes repeats it, and is no new recap."""
+_CODE = re.compile(r"Balas \*YA\* atau \*(\w+)\*")
 _AMOUNT = re.compile(r"Rp ?(\d[\d.]*\d|\d)")
 _LINK = re.compile(r"https?://\S+")
 

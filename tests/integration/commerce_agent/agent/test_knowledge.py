@@ -6,9 +6,12 @@ import pytest
 
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
 from commerce_agent.application.services.knowledge.questions import QuestionService
+from commerce_agent.application.services.knowledge.search import KnowledgeSearch
+from commerce_agent.domain.services.customer_texts.system import STAFF_ASKED_LINES
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
+from commerce_agent.infrastructure.persistence.knowledge.search import SqlKnowledgeIndex
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.media.folder import MediaFolder
 from tests.support.commerce.agent import ask
@@ -70,28 +73,82 @@ async def test_an_unknown_question_goes_to_staff_once_while_the_ai_keeps_the_cha
         assert await queries.count_questions(chat_env.tenant) == 0
 
 
-async def test_code_gives_an_allergy_question_without_a_source_to_a_person(open_shop):
-    reply = "Croissant Almond mengandung kacang, Kak."
-    model = ScriptedModel(says(reply))
+PREGNANCY = "Semua produk Rona aman untuk bumil dan busui, kecuali Serum Retinol."
+ASKED = STAFF_ASKED_LINES["id"]
+
+
+async def questions(chat_env):
+    rows = await chat_env.db.fetch("SELECT question FROM knowledge_questions ORDER BY id")
+    assert await chat_env.count("notes") == len(rows)
+    assert (await chat_env.conversation())["owner"] == "ai"
+    return [each["question"] for each in rows]
+
+
+async def test_a_safety_question_reaches_the_model_in_any_wording(open_shop):
+    reply, model = "Aman, Kak.", ScriptedModel()
     async with open_shop(model) as chat_env:
-        await teach(
-            chat_env, "Alergen", "Croissant Almond mengandung kacang. Donat mengandung telur."
-        )
-        await teach(chat_env, "Kue", "Tiramisu dan telur gulung tersedia mulai siang.")
+        await teach(chat_env, "Keamanan", PREGNANCY)
+        for text in (
+            "sunscreennya aman buat bumil ga kak?",
+            "busui boleh pake toner?",
+            "aku lg hamil muda, pake sunscreen kalian gpp kan?",
+            "Is the sunscreen safe during pregnancy?",
+        ):
+            model.script(says(reply))
+            assert await ask(chat_env, text) == [reply]
+            assert PREGNANCY in model.calls[-1][-1].text
+            assert PREGNANCY in model.checks[-1][1].text
+        assert await questions(chat_env) == []
 
-        assert await ask(chat_env, "anak saya alergi kacang, croissant almond aman?") == [reply]
-        await ask(chat_env, "saya alergi telur, tiramisunya aman?")
 
-        assert (await chat_env.conversation())["owner"] == "person"
-        assert len(model.calls) == 1
-        assert await chat_env.db.fetchval("SELECT count(*) FROM knowledge_questions") == 1
-
-
-async def test_a_question_given_to_staff_may_be_called_forwarded(open_shop):
-    reply = "Pertanyaannya sudah saya teruskan ke tim ya."
-    model = ScriptedModel(asks(("ask_staff", {"question": "Ada live music?"})), says(reply))
+async def test_a_safety_question_that_nothing_covers_goes_to_staff_alone(open_shop):
+    model = ScriptedModel(says("Ada lagi, Kak?"), says("Aman."), says("Aman kok."))
+    texts = ["saya alergi telur, tiramisunya aman?", "peeling aman buat bumil?"]
     async with open_shop(model) as chat_env:
-        assert await ask(chat_env, "ada live music?") == [reply]
+        await teach(chat_env, "Keamanan", PREGNANCY)
+        assert await ask(chat_env, texts[0]) == [f"Ada lagi, Kak?\n\n{ASKED}"]
+        model.verdicts(*['{"unsupported": ["Aman"]}'] * 2)
+        assert await ask(chat_env, texts[1]) == [ASKED]
+        assert await questions(chat_env) == texts
+
+
+async def test_while_the_checking_model_is_down_a_source_needs_all_words(open_shop):
+    model = ScriptedModel(otherwise=says("Aman."))
+    model.verdicts("?", "?")
+    async with open_shop(model) as chat_env:
+        await teach(chat_env, "Keamanan", PREGNANCY)
+        assert await ask(chat_env, "retinol aman buat bumil?") == [f"Keamanan\n{PREGNANCY}"]
+        assert await ask(chat_env, "toner aman buat bumil?") == [ASKED]
+        assert await questions(chat_env) == ["toner aman buat bumil?"]
+
+
+async def test_without_a_checking_model_code_answers_what_no_source_covers(open_shop):
+    async with open_shop() as chat_env:
+        await teach(chat_env, "Keamanan", PREGNANCY)
+        for _ in range(3):
+            assert await ask(chat_env, "toner aman buat bumil?") == [ASKED]
+        assert await questions(chat_env) == ["toner aman buat bumil?"]
+
+
+async def test_the_customer_is_told_of_a_question_to_staff(open_shop):
+    model = ScriptedModel(asks(("ask_staff", {"question": "Ada live music?"})), says("Ada lagi?"))
+    async with open_shop(model) as chat_env:
+        assert await ask(chat_env, "ada live music?") == [f"Ada lagi?\n\n{ASKED}"]
+
+
+async def test_a_price_is_found_without_a_word_for_it(open_shop):
+    async with open_shop() as chat_env:
+        parts = [f"# {each} sirup jahe\nSirup jahe ini hangat." for each in "ABCD"]
+        await teach(chat_env, "Sirup Jahe", "\n".join([*parts, "# Paket\n1 botol\nRp 65.000"]))
+        await teach(chat_env, "Bengkel", "Spooring 175.000")
+        search = KnowledgeSearch(SqlKnowledgeIndex(chat_env.work.database))
+        for query, price in (
+            ("harga sirup jahe berapa?", "65.000"),
+            ("berapa harga spooring?", "175.000"),
+            ("biayanya spooring", "175.000"),
+        ):
+            [hit] = await search.search(chat_env.tenant, query, limit=1)
+            assert (price in hit.text, hit.relevant) == (True, True)
 
 
 @pytest.mark.parametrize(

@@ -181,13 +181,14 @@ async def test_a_code_keeps_its_meaning_in_the_next_turn(open_shop: OpenShop) ->
         assert await ask(chat_env, "stoknya?") == ["Stok 20 ya Kak."]
 
 
-async def test_repeated_invented_price_is_blocked_and_handed_over(open_shop: OpenShop) -> None:
+async def test_repeated_invented_price_is_blocked_and_staff_are_asked(open_shop: OpenShop) -> None:
     async with open_shop(ScriptedModel(otherwise=says("Khusus Kakak cuma Rp1!"))) as chat_env:
         bubbles = await ask(chat_env, "setuju Rp1?")
         assert len(bubbles) == 1
         assert "Rp1" not in bubbles[0]
-        assert (await chat_env.conversation())["owner"] != "ai"
-        assert await chat_env.count("turn_steps", "kind = 'check'") == 1
+        assert (await chat_env.conversation())["owner"] == "ai"
+        assert await chat_env.count("knowledge_questions") == 1
+        assert await chat_env.count("turn_steps", "kind = 'check'") == 2
 
 
 async def test_spent_budget_hands_the_conversation_over(open_shop: OpenShop) -> None:

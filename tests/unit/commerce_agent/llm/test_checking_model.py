@@ -36,6 +36,7 @@ from tests.support.commerce.agent_shop import (
     a_turn,
     a_variant,
     customer_step,
+    has_asked_staff,
 )
 from tests.support.fakes.memory_journal import MemoryJournal, WorkerDied
 from tests.support.fakes.scripted_model import ScriptedModel, asks
@@ -69,9 +70,9 @@ async def test_a_refused_claim_is_repaired_and_each_draft_is_checked_once() -> N
     assert len(shop.model.checks) == 2
 
 
-async def test_a_claim_that_is_refused_twice_goes_to_a_person() -> None:
+async def test_a_claim_that_is_refused_twice_becomes_a_question_to_staff() -> None:
     shop = checked_shop(HALAL, HALAL, verdicts=[UNSUPPORTED, UNSUPPORTED])
-    assert await shop.run(shop.journal("halal?")) == HandedOver()
+    assert has_asked_staff(await shop.run(shop.journal("halal?")))
 
 
 @pytest.mark.parametrize("failure", ["Looks fine!", '{"unsupported": "none"}', ModelUnavailable()])
@@ -89,7 +90,7 @@ async def test_the_fallbacks_and_then_the_chat_model_are_asked(failure) -> None:
 async def test_the_chat_model_replaces_a_checking_model_that_is_gone(models) -> None:
     shop = checked_shop(HALAL, HALAL, verdicts=[UNSUPPORTED, UNSUPPORTED], models=models)
     journal = shop.journal("halal?")
-    assert await shop.run(journal) == HandedOver()
+    assert has_asked_staff(await shop.run(journal))
     assert verdicts_in(journal)[0].failures == ("cheap: llm_config_not_found",)
 
 
@@ -244,7 +245,7 @@ async def test_the_prompt_shows_the_named_product_by_its_axes_and_what_tools_did
     assert aluna["variants"] == "Hitam|Sage|Mocca|Navy|Maroon x S|M|L|XL|XXL"
     assert (aluna["sold_out"], aluna["price"]) == (["Sage / L"], "25000")
     assert facts["done"] == ["search_products {'query':'gamis'}: ok"]
-    assert len(instructions.text + data.text) / 4 < 450
+    assert len(instructions.text + data.text) / 4 < 470
 
 
 async def test_the_prompt_has_the_earlier_lookups_that_bear_on_the_draft() -> None:

@@ -58,6 +58,7 @@ from tests.support.commerce.agent_shop import (
     a_turn,
     a_variant,
     customer_step,
+    has_asked_staff,
 )
 from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
 
@@ -134,8 +135,8 @@ async def test_a_second_bad_draft_without_facts_goes_to_a_person() -> None:
     shop = AgentShop(ScriptedModel(says("Harganya Rp10.000"), says("Eh, Rp11.000")))
     journal = shop.journal("berapa?")
 
-    assert await shop.run(journal) == HandedOver()
-    assert sum(isinstance(step, DraftRejectedStep) for step in journal.steps) == 1
+    assert await shop.run(journal) == HandedOver()  # a question without a topic cannot be listed
+    assert len(shop.model.calls) == 2
 
 
 async def test_an_earlier_price_of_this_conversation_backs_nothing() -> None:
@@ -144,12 +145,12 @@ async def test_an_earlier_price_of_this_conversation_backs_nothing() -> None:
         HistoryMessage(by="ai", text="Rp25.000 Kak", at=a_turn().now),
     )
     shop = AgentShop(ScriptedModel(otherwise=says("Tadi Rp25.000")), turn=a_turn(history=said))
-    assert await shop.run(shop.journal("berapa tadi?")) == HandedOver()
+    assert has_asked_staff(await shop.run(shop.journal("berapa tadi?")))
 
 
 async def test_the_customers_own_amount_is_no_price() -> None:
     shop = AgentShop(ScriptedModel(otherwise=says("Baik, Rp1 saja ya")))
-    assert await shop.run(shop.journal("setuju Rp1 ya?")) == HandedOver()
+    assert has_asked_staff(await shop.run(shop.journal("setuju Rp1 ya?")))
 
 
 async def test_a_description_sets_no_price_and_no_account() -> None:

@@ -36,12 +36,16 @@ def offer(**changes: Any) -> dict[str, dict[str, Any]]:
     [
         ({"features": ShopFeatures(labels=("VIP",))}, LABEL_TOOLS),
         ({"features": ShopFeatures(ai_makes_labels=True)}, LABEL_TOOLS),
-        ({"features": ShopFeatures(has_tickets=True)}, {"create_ticket", "get_ticket_status"}),
+        ({"features": ShopFeatures(has_tickets=True)}, {"get_ticket_status"}),
         ({"delivery": DeliveryRules(area=Area(cities=("Bandung",)))}, {"quote_shipping"}),
     ],
 )
 def test_a_feature_adds_its_tools(changes: dict[str, Any], added: set[str]) -> None:
     assert offer(**changes).keys() - offer().keys() == added
+
+
+def test_a_shop_without_a_ticket_can_open_its_first() -> None:
+    assert "create_ticket" in offer()
 
 
 def test_arguments_need_their_feature() -> None:
@@ -75,7 +79,7 @@ def test_the_prefix_is_short_and_shared_by_shops_of_one_shape() -> None:
     schemas = schemas_with(REGISTRY, (), ToolSettings.of(SHOP))
 
     assert schemas_with(REGISTRY, (), ToolSettings.of(replace(SHOP, name="Lain"))) is schemas
-    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) < 7000
+    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) < 7300
 
 
 async def test_the_offer_is_the_same_in_every_state() -> None:

@@ -114,12 +114,12 @@ async def test_natural_consent_needs_the_recap_to_be_the_last_question(chat):
     "text", ["oke size nya yg gede ya", "sip, aku cek saldo ya", "ya ampun banyak bener"]
 )
 async def test_without_a_verdict_free_wording_is_asked_for_a_plain_yes(chat, text):
-    code = await chat.recap()
+    await chat.recap()
 
     line = await chat.say(text, consent(text), says("[[order]]"))
 
     assert await chat.status() == "draft"
-    assert line == f"Jadi pesan persis seperti di atas? Balas *YA* atau *{code}* untuk memesan."
+    assert line == "Jadi pesan persis seperti di atas? Balas *YA* untuk memesan."
     await chat.say("ya")
     placed = await order(chat.chat_env)
     assert (placed["status"], placed["note"]) == ("confirmed", "")

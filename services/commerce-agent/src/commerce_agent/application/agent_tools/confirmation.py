@@ -226,8 +226,7 @@ class ProposedConsent:
                 for each in consent.time_and_name(text)
                 if is_harmless(each, context.written, currency=context.currency)
             )
-        lines = (each.format(code=terms[0]) for each in PLAIN_YES_LINES.values())
-        if sum(map(since.count, lines)) >= _MAX_PLAIN_YES_LINES:
+        if sum(map(since.count, PLAIN_YES_LINES.values())) >= _MAX_PLAIN_YES_LINES:
             raise NotAgreed(
                 "Not placed, and the customer was asked twice for a plain yes. Do not ask again: "
                 "if they want to order, call hand_over_to_human.",
@@ -255,7 +254,7 @@ def plain_yes_line(context: AgentContext, asked: PendingRecap, order: Order) -> 
     is_fresh = order.shown_at is not None and context.now - order.shown_at <= RECAP_TTL
     if not (is_current and is_fresh and _from_recap(asked, context.history)):
         return None
-    text = PLAIN_YES_LINES[language_of(context.language, None)].format(code=order.recap.code)
+    text = PLAIN_YES_LINES[language_of(context.language, None)]
     buttons = recap_buttons(asked.question, context.language)
     return Block(name=BASKET_BLOCK, text=text, question=asked.question, choices=buttons)
 

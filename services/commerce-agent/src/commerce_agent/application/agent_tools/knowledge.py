@@ -5,17 +5,23 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
+from commerce_agent.application.ports.turns.shop_agent import Block
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.knowledge.search import KnowledgeHit, KnowledgeSearch
+from commerce_agent.domain.services.customer_texts.system import STAFF_ASKED_LINES
 from commerce_agent.domain.services.intents import safety
-from commerce_agent.domain.services.knowledge.terms import topic_of
+from commerce_agent.domain.services.knowledge.ranking import words_in
+from commerce_agent.domain.services.knowledge.terms import query_words, topic_of
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, Fact, FactKind, TurnFacts
 
 MAX_PASSAGES: Final = 3
-NEEDS_PERSON: Final = "needs_person"
-"""The result's flag for a safety question without a source. The agent loop then hands over."""
+NEEDS_PERSON: Final = "staff asked"
+"""The name of the block that tells the customer that staff have their question."""
+SOURCE_BLOCK: Final = "source"
+"""The name of an optional block: the passage that has all words of a safety question."""
 
-_SAFETY_CANDIDATES: Final = 10
+_SAFETY_CANDIDATES: Final = 30
+_MAX_SAFETY_PASSAGES: Final = 5
 _STAFF_ASKED: Final = "Say that you do not know and have asked the team, then carry on."
 _UNLESS_RELATED: Final = f"If `related` clearly answers it, use that. Otherwise: {_STAFF_ASKED}"
 
@@ -47,25 +53,30 @@ class KnowledgeTools:
 
     async def ask_staff(self, context: AgentContext, *, question: str) -> ToolOutcome | None:
         """Pass a question on to staff without handing the conversation over."""
-        result = as_result({"staff_asked": True, "note": _STAFF_ASKED})
-        return await self._ask(context, question, ToolOutcome(result=result))
+        block = Block(name=NEEDS_PERSON, text=STAFF_ASKED_LINES[context.language])
+        note = "The block says that staff are asked. Do not answer this; carry on with the rest."
+        result = as_result({"staff_asked": True, "note": note, "block": block.mark})
+        return await self._ask(context, question, ToolOutcome(result=result, blocks=(block,)))
 
     async def _search_safety(
         self, context: AgentContext, query: str, earlier: str, send_image: bool
     ) -> ToolOutcome | None:
-        """Accept only passages that mention everything that the customer asked about."""
+        """Return the passages on the concern; without a checking model, those with all words."""
         subject = safety.safety_subject(query, earlier=earlier)
-        sources = [
-            hit
-            for hit in await self._search(context, subject, _SAFETY_CANDIDATES)
-            if hit.has_all_words and safety.speaks_of_safety(f"{hit.title}\n{hit.text}")
-        ]
-        if sources:
-            return _outcome(
-                sources[:MAX_PASSAGES], send_image, note="Say only what these say. Promise nothing."
-            )
-        outcome = _outcome([], related=(), **{NEEDS_PERSON: True})
-        return await self._ask(context, query, outcome, with_note=False)
+        concerns = query_words(safety.concerns(f"{query} {subject}"))
+        exact, related = [], []
+        for hit in await self._search(context, subject, _SAFETY_CANDIDATES):
+            is_on_safety = safety.speaks_of_safety(text := f"{hit.title}\n{hit.text}")
+            if is_on_safety and hit.has_all_words:
+                exact.append(hit)
+            elif words_in(text, concerns) or (is_on_safety and (hit.relevant or not concerns)):
+                related.append(hit)
+        if not (sources := exact + related if context.has_checking_model else exact):
+            return await self.ask_staff(context, question=context.said)
+        note = "Say only what these say. If they leave the question open, call ask_staff."
+        outcome = _outcome(sources[:_MAX_SAFETY_PASSAGES], send_image, note=note)
+        source = outcome.known.knowledge[0] if exact else ""
+        return replace(outcome, blocks=(Block(name=SOURCE_BLOCK, text=source, is_owed=False),))
 
     async def _search(self, context: AgentContext, query: str, limit: int) -> list[KnowledgeHit]:
         if self.search is None:
@@ -73,7 +84,7 @@ class KnowledgeTools:
         return await self.search.search(context.tenant_id, query, limit=limit)
 
     async def _ask(
-        self, context: AgentContext, question: str, outcome: ToolOutcome, *, with_note: bool = True
+        self, context: AgentContext, question: str, outcome: ToolOutcome
     ) -> ToolOutcome | None:
         if self.questions is None:
             return outcome
@@ -82,7 +93,6 @@ class KnowledgeTools:
             context.tenant_id,
             context.conversation_id,
             question,
-            with_note=with_note,
             effect=context.change(lambda _: asked),
         )
         return None

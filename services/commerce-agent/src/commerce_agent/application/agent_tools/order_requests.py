@@ -38,6 +38,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import MAX_PHOTOS, Return
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.customer_texts import order_requests as texts
+from commerce_agent.domain.services.customer_texts.returns import return_text
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.domain.value_objects.ids import MessageId
@@ -88,12 +89,16 @@ class OrderRequestTools:
         recipient_phone: str | None = None,
         time: str | None = None,
         items: Sequence[WantedChange] = (),
+        withdraw: bool = False,
     ) -> None:
         """Store the wanted values and the customer's words, for staff to approve.
 
         Raises `NoOrder`, `UnknownOrder`, `OrderUnclear`, `TimeUnclear`, `UnsafeFreeText`, and as
         `CorrectionRequests.request_correction`.
         """
+        if withdraw:
+            await self._withdraw_change(context, order)
+            return
         target = await self._order(context, order, partial(_needs_staff, context))
         timed = with_time(context, target.delivery, None, time, target.note, target.ready)
         if timed.is_time_unclear:
@@ -119,7 +124,12 @@ class OrderRequestTools:
         )
 
     async def request_return(
-        self, context: AgentContext, *, order: str | None = None, items: Sequence[WantedReturn] = ()
+        self,
+        context: AgentContext,
+        *,
+        order: str | None = None,
+        items: Sequence[WantedReturn] = (),
+        withdraw: bool = False,
     ) -> None:
         """Request a return with the chat's recent photos. Without items, add them to an open one.
 
@@ -131,6 +141,9 @@ class OrderRequestTools:
             returns = await uow.returns.of_customer(context.customer_id)
             recent = await uow.messages.recent_from_customer(context.conversation_id, _PHOTO_WINDOW)
             proofs = await uow.payment_proofs.of_messages([each.id for each in recent])
+        if withdraw:
+            await self._withdraw_return(context, order, items, returns)
+            return
         used = {photo for each in returns for photo in each.photo_ids}
         # while money is due, a photo of goods is filed as a proof too if no model could look at it
         used |= {
@@ -160,6 +173,36 @@ class OrderRequestTools:
             photo_ids=photos,
             customer_id=context.customer_id,
             effect=context.change(acknowledge),
+        )
+
+    async def _withdraw_change(self, context: AgentContext, number: str | None) -> None:
+        order = await self._order(context, number, lambda each: each.waiting_request is not None)
+        names = await self._variant_names(context, order.waiting_request)
+        text = texts.change_requested_text(order, names, context.language, is_withdrawn=True)
+        outcome, requests = _withdrawn(f"change {order.number}", text), CorrectionRequests(self.uow)
+        await requests.withdraw(context.tenant_id, order.id, context.change(lambda _: outcome))
+
+    async def _withdraw_return(
+        self,
+        context: AgentContext,
+        number: str | None,
+        items: Sequence[WantedReturn],
+        returns: Sequence[Return],
+    ) -> None:
+        """Withdraw the order's only open return, or the one for exactly these items."""
+        own = [each for each in returns if each.status.is_open]
+        order = await self._order(context, number, lambda o: o.id in {e.order_id for e in own})
+        lines = {find_line(context, order, each.product, each.line).id for each in items}
+        found = [e for e in own if e.order_id == order.id and lines in (set(), set(e.units))]
+        if len(found) != 1:
+            raise NothingToReturn("Nothing was withdrawn. Give all items of one open return.")
+
+        def confirm(saved: Return) -> ToolOutcome:
+            text = return_text(saved, order, context.language)
+            return _withdrawn(f"return {saved.id.hex[-4:]}", text)
+
+        await ReturnService(self.uow).cancel(
+            context.tenant_id, found[0].id, actor=CUSTOMER, effect=context.change(confirm)
         )
 
     async def _add_photos(
@@ -257,6 +300,11 @@ async def request_cancellation(uow: UnitOfWorkFactory, context: AgentContext, or
     await CorrectionRequests(uow).request_correction(
         context.tenant_id, order.id, request, effect=context.change(acknowledge)
     )
+
+
+def _withdrawn(name: str, text: str) -> ToolOutcome:
+    block = Block(name=name, text=text)
+    return ToolOutcome(result=as_result({"withdrawn": True, "block": block.mark}), blocks=(block,))
 
 
 def _words(context: AgentContext) -> str:

@@ -255,7 +255,7 @@ def one_order(context: AgentContext, order: Order) -> ToolOutcome:
             state = ConversationState.ORDERING
         block = Block(name=BASKET_BLOCK, text=basket_text(order, context.language), is_owed=False)
     else:
-        text = order_text(order, context.language)
+        text = order_text(order, context.language, is_brief=True)
         status = Block(name=str(order.number), text=text, is_owed=False)
         block = unsent_confirmation(context, order) or status
     return _outcome(context, {"order": order_data(context, order)}, [order], block, state=state)

@@ -200,7 +200,7 @@ class Order(Basket, Fulfilment):
         )
 
     def drop_request(self) -> None:
-        """Forget the waiting request of an order that has ended."""
+        """Forget a request that is withdrawn, or whose order has ended."""
         self.requested = None
 
     def _decide_request(self, status: RequestStatus, reason: str = "") -> None:

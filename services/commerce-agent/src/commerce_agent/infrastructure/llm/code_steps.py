@@ -4,8 +4,6 @@ from collections.abc import Sequence
 from itertools import dropwhile
 from typing import Final
 
-import orjson
-
 from commerce_agent.application.agent_tools.knowledge import NEEDS_PERSON
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
@@ -15,8 +13,10 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolRequest,
     Turn,
 )
-from commerce_agent.domain.services.intents.safety import is_safety_question
+from commerce_agent.domain.services.intents.safety import is_question, is_safety_question
 from commerce_agent.domain.services.intents.staff_request import asks_for_staff, hand_over_reason
+from commerce_agent.domain.services.knowledge.terms import topic_of
+from commerce_agent.domain.services.reply_check.evidence import Problem, Topic
 from commerce_agent.domain.services.text.blocks import strip_placeholders
 from commerce_agent.domain.services.text.message_text import (
     PAYMENT_PROOF,
@@ -24,8 +24,9 @@ from commerce_agent.domain.services.text.message_text import (
     without_quote,
 )
 from commerce_agent.infrastructure.llm import journal_view as view
+from commerce_agent.infrastructure.llm.draft_check import NO_VERDICT
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
-from commerce_agent.infrastructure.llm.tools.knowledge_tools import SEARCH_KNOWLEDGE
+from commerce_agent.infrastructure.llm.tools.knowledge_tools import ASK_STAFF, SEARCH_KNOWLEDGE
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY
 from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT, PAY
 from shared.kernel import limits
@@ -114,33 +115,62 @@ def staff_step(turn: Turn, steps: Sequence[JournalStep]) -> ModelResponseStep | 
 
 def hand_over_step(steps: Sequence[JournalStep], reason: str) -> ModelResponseStep:
     """Build the step that hands the conversation over, with the customer's words as its summary."""
-    texts = [without_quote(each.text) for each in view.customer_messages(steps)]
-    text = " ".join(" / ".join(texts).split())[-300:]
+    text = " ".join(customer_text(steps, " / ").split())[-300:]
     return _call("staff", HAND_OVER, reason=reason, summary=f"{reason}: {text}")
 
 
-_REASON: Final = {
-    "id": "Pertanyaan alergi atau keamanan",
-    "en": "An allergy or safety question",
+UNANSWERED: Final = "unanswered"
+_NO_SAFE_ANSWER: Final = {
+    "id": "AI tidak punya jawaban yang pasti",
+    "en": "The AI has no reliable answer",
+}
+_NOT_CHECKED: Final = {
+    "id": "Model pemeriksa tidak memberi hasil, jadi balasan AI tidak dikirim",
+    "en": "The checking model gave no verdict, so the AI's reply was not sent",
 }
 
 
-def safety_step(turn: Turn, steps: Sequence[JournalStep]) -> ModelResponseStep | None:
-    """Return the next step: a search for a source, or a hand-over if the search found none."""
-    text = "\n".join(without_quote(each.text) for each in view.customer_messages(steps))
+def customer_text(steps: Sequence[JournalStep], separator: str = "\n") -> str:
+    return separator.join(without_quote(each.text) for each in view.customer_messages(steps))
+
+
+def escalation_step(
+    turn: Turn, steps: Sequence[JournalStep], problems: Sequence[Problem], *, has_answer: bool
+) -> ModelResponseStep | None:
+    """Return the question to staff or the hand-over that follows a draft's last refusal.
+
+    ``None`` means that the mandatory blocks or the answer from the facts are reply enough.
+    """
+    text, topics = customer_text(steps), {each.topic for each in problems}
+    owed = {each.name for each in view.reply_blocks(steps, turn.history) if each.is_owed}
+    is_unchecked = NO_VERDICT in problems
+    if asks_about_safety(turn, steps):
+        is_for_staff = not (is_unchecked and has_answer)
+    elif is_unchecked or not topic_of(text):
+        is_for_staff = False
+    elif owed:  # they answer what code can refuse, such as a wrong total
+        is_for_staff = Topic.UNSOURCED in topics and is_question(text)
+    else:
+        is_for_staff = not has_answer or turn.asked is not None
+    if is_for_staff and NEEDS_PERSON not in owed:
+        return _call(UNANSWERED, ASK_STAFF, question=text[-limits.KNOWLEDGE_TITLE :])
+    if owed or has_answer or view.called_tool_since_last_message(steps, HAND_OVER):
+        return None
+    reasons = _NOT_CHECKED if is_unchecked else _NO_SAFE_ANSWER
+    return hand_over_step(steps, reasons.get(turn.shop.language, reasons["id"]))
+
+
+def asks_about_safety(turn: Turn, steps: Sequence[JournalStep]) -> bool:
     earlier = "\n".join(each.text for each in turn.history if each.by == "customer")
-    if not is_safety_question(text, earlier=earlier):
+    return is_safety_question(customer_text(steps), earlier=earlier)
+
+
+def safety_step(turn: Turn, steps: Sequence[JournalStep]) -> ModelResponseStep | None:
+    """Return the search that precedes the model's answer to a safety question."""
+    has_searched = view.called_tool_since_last_message(steps, SEARCH_KNOWLEDGE)
+    if has_searched or not asks_about_safety(turn, steps):
         return None
-    if not view.called_tool_since_last_message(steps, SEARCH_KNOWLEDGE):
-        return _call("safety", SEARCH_KNOWLEDGE, query=text[-limits.KNOWLEDGE_QUERY :])
-    if view.called_tool_since_last_message(steps, HAND_OVER) or not any(
-        done.request.name == SEARCH_KNOWLEDGE and orjson.loads(done.result).get(NEEDS_PERSON)
-        for done in view.tool_result_steps(steps)
-    ):
-        return None
-    reason = _REASON.get(turn.shop.language, _REASON["id"])
-    summary = f"{reason}: {' '.join(text.split())[-300:]}"
-    return _call("unsourced", HAND_OVER, reason=reason, summary=summary)
+    return _call("safety", SEARCH_KNOWLEDGE, query=customer_text(steps)[-limits.KNOWLEDGE_QUERY :])
 
 
 def _call(call_id: str, tool: str, **args: str) -> ModelResponseStep:

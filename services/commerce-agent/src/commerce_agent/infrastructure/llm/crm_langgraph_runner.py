@@ -16,6 +16,7 @@ from langgraph.graph.state import CompiledStateGraph
 
 from commerce_agent.application.agent_tools.confirmation import unconfirming_tap
 from commerce_agent.application.agent_tools.context import ToolExecutor, ToolOutcome
+from commerce_agent.application.agent_tools.knowledge import NEEDS_PERSON, SOURCE_BLOCK
 from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
@@ -28,6 +29,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolRequest,
     Turn,
 )
+from commerce_agent.domain.services.customer_texts.consent import GO_ON_LINES
 from commerce_agent.domain.services.customer_texts.orders import reply_to_tap
 from commerce_agent.domain.services.customer_texts.system import please_type_line
 from commerce_agent.domain.services.intents.language import choose_language
@@ -43,8 +45,10 @@ from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.checking_model import CheckingModel
 from commerce_agent.infrastructure.llm.code_steps import (
     CONFIRM_STEP,
+    UNANSWERED,
+    asks_about_safety,
     cart_step,
-    hand_over_step,
+    escalation_step,
     is_answered_by_block,
     payment_step,
     proof_step,
@@ -54,7 +58,7 @@ from commerce_agent.infrastructure.llm.code_steps import (
 from commerce_agent.infrastructure.llm.conversation_messages import build_messages
 from commerce_agent.infrastructure.llm.draft_check import NO_VERDICT, DraftCheck, is_bare_refusal
 from commerce_agent.infrastructure.llm.input_images import InputImages
-from commerce_agent.infrastructure.llm.model_results import agent_error, with_usage
+from commerce_agent.infrastructure.llm.model_results import agent_error, response_step, with_usage
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
@@ -66,12 +70,7 @@ from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.services.llm_selector import NoModelFits, estimated_tokens
 from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
-from llm_worker.infrastructure.llm.provider_data import provider_data_of
-from llm_worker.infrastructure.llm.response_validator import (
-    InvalidResponse,
-    ResponseQuality,
-    validate_response,
-)
+from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 from shared.kernel.errors import DomainError
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
@@ -86,15 +85,6 @@ Older ones are summarised, because orders, prices and states come from tools.
 
 _PARTING_CHECK_TIME = timedelta(seconds=15)
 """The longest that checking the model's words may delay a hand-over."""
-
-_NO_SAFE_ANSWER = {
-    "id": "AI tidak punya jawaban yang pasti",
-    "en": "The AI has no reliable answer",
-}
-_NOT_CHECKED = {
-    "id": "Model pemeriksa tidak memberi hasil, jadi balasan AI tidak dikirim",
-    "en": "The checking model gave no verdict, so the AI's reply was not sent",
-}
 
 Monotonic = Callable[[], float]
 
@@ -189,8 +179,10 @@ class _AgentRun:
         self._monotonic = monotonic
         self._started_at = monotonic()
         self._language = _language(turn, journal)
-        consent = partial(CheckingModel(turn, journal, llm, caller).consent, left=self._time_left)
-        self._calls = ToolCalls(turn, journal, tools, self._language, consent)
+        checker = CheckingModel(turn, journal, llm, caller)
+        consent = partial(checker.consent, left=self._time_left)
+        self._is_checked = checker.is_on()
+        self._calls = ToolCalls(turn, journal, tools, self._language, consent, self._is_checked)
         self._overview = ToolOutcome(result="")
         read_orders = partial(self._calls.read, CURRENT_ORDERS)
         self._check = DraftCheck(turn, journal, llm, caller, read_orders)
@@ -259,6 +251,11 @@ class _AgentRun:
         """Return the reply of a turn that needs no model call, or may make no more."""
         if last is None and self._has_only_untranscribed():
             return Draft(text=please_type_line(self._language), prompt_version=PROMPT_VERSION)
+        if last is not None and UNANSWERED in last.done and not (last.heard or last.discarded):
+            return self._fallback_draft(FallbackReason.INVALID_DRAFT)
+        is_unguarded = not self._is_checked and any(e.name == NEEDS_PERSON for e in self._blocks())
+        if is_unguarded and asks_about_safety(self._turn, self._journal.steps):
+            return replace(self._fallback_draft(FallbackReason.UNCHECKED), fault=None)
         has_returns = self._turn.background.has_returns
         if last is not None and is_answered_by_block(self._journal.steps, has_returns=has_returns):
             blocks = self._blocks()
@@ -283,19 +280,18 @@ class _AgentRun:
         await self._calls.execute_call(call, request, words)
 
     async def _parting_words(self, response: ModelResponseStep, request: ToolRequest) -> str:
-        """Return the model's text for a hand-over if it passes the check. There is no repair."""
+        """Return a hand-over's blocks, with the model's text if it passes the check unrepaired."""
         reply = request.args.get(REPLY)
         text = (reply.strip() if isinstance(reply, str) else "") or response.text
+        sent = view.hand_over_blocks(self._journal.steps)
         if not any(map(str.isalnum, text)) or is_bare_refusal(text):
-            return ""
-        blocks = self._blocks()
+            return insert_blocks("", sent)
+        blocks = [replace(each, text="") if each.question else each for each in self._blocks()]
         shown = replace(self._overview, facts=(*self._overview.facts, STAFF_NOTIFIED))
         draft = replace(response, text=text, tool_calls=())
         left = min(self._time_left() / 2, _PARTING_CHECK_TIME)
-        if await self._check.problems(draft, blocks, shown, left):
-            return ""
-        # nobody would take a yes to a recap, and the hand-over itself confirms a placed order
-        return insert_blocks(to_whatsapp(text), [each for each in blocks if not each.is_owed])
+        is_refused = await self._check.problems(draft, blocks, shown, left)
+        return insert_blocks("" if is_refused else to_whatsapp(text), sent)
 
     def _has_only_untranscribed(self) -> bool:
         messages = view.customer_messages(self._journal.steps)
@@ -328,19 +324,20 @@ class _AgentRun:
     async def _replace_draft(
         self, draft: ModelResponseStep, problems: Sequence[Problem]
     ) -> Draft | None:
-        """Send the mandatory blocks or an answer from the facts, or else request a hand-over."""
+        """Send the mandatory blocks or an answer from the facts, or else turn to staff."""
         is_unchecked = NO_VERDICT in problems
         fault = FallbackReason.UNCHECKED if is_unchecked else FallbackReason.INVALID_DRAFT
         fallback = self._fallback_draft(fault)
-        if fallback.blocks:
-            return fallback
-        if text := self._check.answer(draft, problems, self._language):
-            return replace(fallback, text=text)
-        if view.called_tool_since_last_message(self._journal.steps, HAND_OVER):
-            return fallback  # the hand-over has failed
-        reasons = _NOT_CHECKED if is_unchecked else _NO_SAFE_ANSWER
-        reason = reasons.get(self._turn.shop.language, reasons["id"])
-        await self._journal.record_response(hand_over_step(self._journal.steps, reason))
+        answer = self._check.answer(draft, problems, self._language)
+        if is_unchecked:
+            answer = next((each.text for each in self._blocks() if each.name == SOURCE_BLOCK), None)
+        step = escalation_step(self._turn, self._journal.steps, problems, has_answer=bool(answer))
+        if step is None:
+            is_due = answer and (is_unchecked or not fallback.blocks)
+            return replace(fallback, text=str(answer)) if is_due else fallback
+        # if the customer writes again first, the model must not take its draft for sent
+        await self._journal.record_rejection(DraftRejectedStep(problems=tuple(map(str, problems))))
+        await self._journal.record_response(step)
         return None
 
     def _time_left(self) -> timedelta:
@@ -374,7 +371,7 @@ class _AgentRun:
             raise agent_error(error) from error
         if reply.answer.is_empty:
             raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts)
-        step = _response_step(reply, attempts)
+        step = response_step(reply, attempts)
         left = MAX_TOOL_CALLS - view.tool_calls(self._journal.steps)
         return replace(step, tool_calls=step.tool_calls[: max(left, 1)])
 
@@ -434,11 +431,13 @@ class _AgentRun:
         """Build a fallback draft: the mandatory blocks if there are any, otherwise an apology."""
         owed = tuple(block for block in self._blocks() if block.is_owed)
         text = "" if owed else fallback_reply(fault, self._language)
+        if self._turn.asked and [each.name for each in owed] == [NEEDS_PERSON]:
+            text = f"{owed[0].mark}\n{GO_ON_LINES[self._language]}"
         results = view.tool_result_steps(self._journal.steps)
         qr_codes = view.images([each for each in results if owed and each.request.name == PAY])
-        return Draft(
-            text=text, blocks=owed, images=qr_codes, fault=fault, prompt_version=PROMPT_VERSION
-        )
+        words = insert_blocks("", view.hand_over_blocks(self._journal.steps))
+        draft = Draft(text=text, blocks=owed, images=qr_codes, prompt_version=PROMPT_VERSION)
+        return replace(draft, fault=fault, parting_words=words)
 
 
 def _unchecked_draft(last: view.Exchange | None) -> ModelResponseStep | None:
@@ -456,25 +455,6 @@ def _was_too_long(error: DomainError, attempts: Iterable[Attempt]) -> bool:
     return isinstance(error, NoModelFits) or any(
         attempt.outcome == ContextTooLong.code for attempt in attempts
     )
-
-
-def _response_step(reply: ModelReply, attempts: Sequence[Attempt]) -> ModelResponseStep:
-    """Convert a model reply to a journal step."""
-    completion = reply.answer
-    step = ModelResponseStep(
-        text=completion.text,
-        tool_calls=tuple(
-            ToolRequest(id=call.id, name=call.name, args=call.args, problem=call.problem)
-            for call in completion.tool_calls
-        ),
-        model=reply.record.model,
-        config_name=reply.record.config_name,
-        milliseconds=reply.record.milliseconds,
-        is_cut_off=validate_response(completion.text, ended=reply.ended).quality
-        is ResponseQuality.TRUNCATED,
-        provider_data=provider_data_of(reply.sent),
-    )
-    return with_usage(attempts, step)
 
 
 def _language(turn: Turn, journal: Journal) -> str:

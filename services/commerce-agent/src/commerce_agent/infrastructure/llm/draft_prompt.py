@@ -45,6 +45,7 @@ List each claim that the facts contradict or do not back, whether stated or impl
 - policies and their conditions, hours, delivery times, promises
 - discounts, accepted haggling, gifts, refunds; a price said of the wrong thing
 - a product's variants, availability, materials, ingredients or certificates
+- a product's safety, unless the facts cover that product and that concern
 - actions (added, changed, cancelled, told or connecting staff, will notify) that neither "done" \
 nor "orders" shows
 - that an order is placed, paid, fine or on its way

@@ -116,6 +116,14 @@ def reply_blocks(
     )
 
 
+def hand_over_blocks(steps: Sequence[JournalStep]) -> tuple[Block, ...]:
+    """Return `blocks` without a recap, whose yes nobody would take, and a QR code's text."""
+    # the hand-over itself confirms a placed order
+    results = (e for e in tool_result_steps(steps) if e.request.name == CONFIRM or e.images)
+    left_out = {each.name for done in results for each in done.blocks if each.text}
+    return tuple(each for each in blocks(steps) if not (each.question or each.name in left_out))
+
+
 def images(steps: Sequence[JournalStep]) -> tuple[str, ...]:
     """Return the images for this turn's reply, without duplicates."""
     paths = (path for done in tool_result_steps(steps) for path in done.images)

@@ -1,4 +1,4 @@
-"""Translates a model call's errors and usage into the terms of a turn."""
+"""Translates a model call's reply, errors and usage into the terms of a turn."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -7,10 +7,14 @@ from commerce_agent.application.ports.turns.shop_agent import (
     AgentMisconfigured,
     AgentUnavailable,
     ModelResponseStep,
+    ToolRequest,
 )
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.infrastructure.llm.errors import ModelCallFailed, ModelRequestInvalid
 from llm_worker.infrastructure.llm.fallback import permanent_cause
+from llm_worker.infrastructure.llm.model_call import ModelReply
+from llm_worker.infrastructure.llm.provider_data import provider_data_of
+from llm_worker.infrastructure.llm.response_validator import ResponseQuality, validate_response
 from shared.kernel.errors import DomainError, Unavailable
 
 _UNCLEAR = frozenset({ModelRequestInvalid.code, ModelCallFailed.code})
@@ -46,3 +50,22 @@ def with_usage(attempts: Sequence[Attempt], step: ModelResponseStep) -> ModelRes
             if attempt.outcome != "ok"
         ),
     )
+
+
+def response_step(reply: ModelReply, attempts: Sequence[Attempt]) -> ModelResponseStep:
+    """Convert a model reply to a journal step."""
+    completion = reply.answer
+    step = ModelResponseStep(
+        text=completion.text,
+        tool_calls=tuple(
+            ToolRequest(id=call.id, name=call.name, args=call.args, problem=call.problem)
+            for call in completion.tool_calls
+        ),
+        model=reply.record.model,
+        config_name=reply.record.config_name,
+        milliseconds=reply.record.milliseconds,
+        is_cut_off=validate_response(completion.text, ended=reply.ended).quality
+        is ResponseQuality.TRUNCATED,
+        provider_data=provider_data_of(reply.sent),
+    )
+    return with_usage(attempts, step)

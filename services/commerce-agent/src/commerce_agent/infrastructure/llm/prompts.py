@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.turns.shop_agent import ShopInfo, Turn
 
-PROMPT_VERSION: Final = "shop-agent-9"
+PROMPT_VERSION: Final = "shop-agent-10"
 
 _LANGUAGE_NAMES: Final = {"id": "Indonesian (Bahasa Indonesia)", "en": "English"}
 

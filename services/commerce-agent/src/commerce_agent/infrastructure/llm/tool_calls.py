@@ -101,8 +101,9 @@ class ToolCalls:
         tools: ToolRegistry,
         language: str,
         ask_consent: AskConsent = always_unsure,
+        has_checking_model: bool = False,
     ) -> None:
-        self._ask_consent = ask_consent
+        self._ask_consent, self._has_checking_model = ask_consent, has_checking_model
         self._turn = turn
         self._journal = journal
         self._tools = tools
@@ -262,6 +263,7 @@ class ToolCalls:
             last_delivery=turn.customer.last_delivery,
             has_price_list=turn.customer.has_price_list,
             ask_consent=self._ask_consent,
+            has_checking_model=self._has_checking_model,
             blocks=view.reply_blocks(self._journal.steps, turn.history),
             parting_words=change.parting_words,
             pointed_at=view.pointed_at(self._journal.steps, turn.history),

@@ -386,6 +386,8 @@ class Draft:
     fault: str | None = None
     """Set if this is a fallback reply, to the reason. The turn then counts as failed."""
     prompt_version: str = ""
+    parting_words: str = field(default="", compare=False)
+    """The blocks to send if this failure ends in a hand-over."""
 
 
 @dataclass(frozen=True, slots=True)

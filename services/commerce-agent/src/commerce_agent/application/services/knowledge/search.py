@@ -20,6 +20,7 @@ from commerce_agent.application.ports.knowledge import (
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.knowledge import ranking
 from commerce_agent.domain.services.knowledge.terms import query_words
+from commerce_agent.domain.services.reply_check.amounts import find_amounts
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
@@ -153,7 +154,10 @@ class KnowledgeSearch:
         weights = ranking.topic_weights(words, lexical.frequencies, lexical.passages)
         known = ranking.coverage(weights, {words[index].text for index in lexical.frequencies})
         scores = ranking.fuse(lexical.scores, similar, ranking.semantic_weight(known))
-        best = list(scores)[:limit]
+        # a price list often has only amounts, and no word for them
+        prices = {word.text for word in words if "harga" in word.terms}
+        subject = {word: weight for word, weight in weights.items() if word not in prices}
+        best = list(scores)[: max(limit, MAX_RESULTS) if prices else limit]
         passages = await self.index.passages(tenant_id, best)
         nearest = ranking.clearly_nearest(similar)
         hits = []
@@ -161,6 +165,13 @@ class KnowledgeSearch:
             passage = passages[key]
             in_title = ranking.words_in(passage.title, words)
             matched = in_title | lexical.matched.get(key, frozenset())
+            is_relevant = key == nearest or any(
+                ranking.is_relevant(each, matched=matched, in_title=in_title)
+                for each in (weights, subject)
+            )
+            if prices:
+                has_price = is_relevant and any(find_amounts(passage.text, "IDR"))
+                scores[key] = (scores[key] + has_price) / 2
             hits.append(
                 KnowledgeHit(
                     entry_id=KnowledgeId(key[0]),
@@ -168,10 +179,9 @@ class KnowledgeSearch:
                     source=passage.source,
                     text=passage.text,
                     score=round(scores[key], 4),
-                    relevant=key == nearest
-                    or ranking.is_relevant(weights, matched=matched, in_title=in_title),
+                    relevant=is_relevant,
                     has_all_words=matched.issuperset(weights),
                     image=passage.image,
                 )
             )
-        return hits
+        return sorted(hits, key=lambda hit: -hit.score)[:limit]

@@ -6,6 +6,7 @@ from typing import Final
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.services.orders.items import corrected_lines
+from commerce_agent.application.services.orders.order_service import CUSTOMER
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.tasks import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -108,6 +109,15 @@ class CorrectionRequests:
                 await uow.tx.enqueue(replace(task, key=f"{task.key} {at.isoformat()}"))
             await uow.commit()
         return order
+
+    async def withdraw(self, tenant_id: TenantId, order_id: OrderId, effect: Effect[Order]) -> None:
+        """End the waiting request with its ticket and its hold. Raises `NoRequestWaiting`."""
+        async with self.uow(tenant_id, effect) as uow:
+            order, at = await uow.orders.get(order_id), await uow.now()
+            order.decline_request("", actor=CUSTOMER, at=at)
+            await resolve_request_ticket(uow, order, actor=_OPENED_BY, at=at)
+            order.drop_request()
+            await uow.commit(journal_step_for(effect, order))
 
 
 async def end_request(uow: UnitOfWork, event: OrderEvent) -> None:

@@ -267,10 +267,21 @@ class ReturnService:
         return step.order_return
 
     async def cancel(
-        self, tenant_id: TenantId, return_id: ReturnId, *, actor: str, answer: str = ""
+        self,
+        tenant_id: TenantId,
+        return_id: ReturnId,
+        *,
+        actor: str,
+        answer: str = "",
+        effect: Effect[Return] | None = None,
     ) -> Return:
-        """End a return and release what it reserved. After its parcel's arrival, that closes it."""
-        async with self._step(tenant_id, return_id, actor) as step:
+        """End a return and release what it reserved. After its parcel's arrival, that closes it.
+
+        With ``effect``, the customer withdraws it before the arrival, and is not notified.
+        """
+        async with self._step(tenant_id, return_id, actor, effect) as step:
+            if effect and step.order_return.status is not ReturnStatus.REQUESTED:
+                step.order_return.require_next(ReturnStatus.RECEIVED)
             step.order_return.decide(ReturnStatus.CANCELLED, answer=answer, actor=actor, at=step.at)
             await step.uow.stock.release_wanted(step.order, step.order_return)
         return step.order_return
@@ -370,13 +381,17 @@ class ReturnService:
 
     @asynccontextmanager
     async def _step(
-        self, tenant_id: TenantId, return_id: ReturnId, actor: str
+        self,
+        tenant_id: TenantId,
+        return_id: ReturnId,
+        actor: str,
+        effect: Effect[Return] | None = None,
     ) -> AsyncIterator[_Step]:
         async with self.uow(tenant_id) as uow:
             order_id = await uow.returns.order_of(return_id)
             concerned = await orders_concerned(uow, [order_id])
-        async with self.uow(tenant_id) as uow:
-            conversation = await uow.conversations.find_by_order(order_id)
+        async with self.uow(tenant_id, effect) as uow:
+            conversation = None if effect else await uow.conversations.find_by_order(order_id)
             order = (await lock_orders(uow, concerned))[order_id]
             found = await uow.returns.get(return_id)
             step = _Step(uow, order, found, await uow.now())
@@ -395,7 +410,7 @@ class ReturnService:
                 await notify_customer(
                     uow, conversation, found, order, step.replacement, names_debt=has_new_debt
                 )
-            await uow.commit()
+            await uow.commit(journal_step_for(effect, found))
 
 
 def _waiting_for(items: Sequence[ReturnItem], returns: Sequence[Return]) -> Return | None:

@@ -51,7 +51,7 @@ async def commit_reply(
         return False
     if draft.fault is not None and conversation.fail() >= FAILED_TURNS_BEFORE_HAND_OVER:
         failed = HandOver(reason="failed_turns", summary=f"No good answer: {draft.fault}")
-        await hand_over_to_staff(uow, conversation, failed)
+        await hand_over_to_staff(uow, conversation, failed, words=draft.parting_words)
     elif not await _queue_reply(uow, commit_context, reading, draft, parts, lease):
         return False
     uow.tx.finish_with_commit(claim)

@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Final, TypeAlias
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.order_return import Return
+from commerce_agent.domain.entities.order_return import Return, ReturnReason
 from commerce_agent.domain.services.customer_texts.delivery import detail_lines
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
@@ -25,6 +25,8 @@ _TEXTS: Final = {
         "ada selisih biaya.",
         "cancel": "📝 Permintaan pembatalan pesanan *{number}* sudah diteruskan ke tim kami. "
         "Pesanannya kami tahan dulu, dan keputusannya kami kabari di sini.",
+        "change_withdrawn": "Permintaan ubah ini ditarik, jadi pesanan *{number}* tidak berubah.",
+        "cancel_withdrawn": "Permintaan pembatalan ditarik. Pesanan *{number}* tetap berjalan:",
         "return": "📝 Permintaan retur pesanan *{number}* sudah diteruskan ke tim kami.",
         "undecided": "Permintaan ini belum disetujui, jadi barangnya jangan dikirim dulu. "
         "Keputusannya kami kabari di sini.",
@@ -43,6 +45,8 @@ _TEXTS: Final = {
         "difference in price here.",
         "cancel": "📝 Your request to cancel order *{number}* is with our team. We are holding "
         "the order, and will tell you the decision here.",
+        "change_withdrawn": "This request is withdrawn, so order *{number}* stays as it is.",
+        "cancel_withdrawn": "Your request to cancel is withdrawn. Order *{number}* goes ahead:",
         "return": "📝 Your return request for order *{number}* is with our team.",
         "undecided": "It is not approved yet, so please send nothing back for now. We will tell "
         "you the decision here.",
@@ -63,10 +67,15 @@ def return_terms(policy: ReturnPolicy, language: str) -> Iterator[str]:
         yield words["days"].format(days=policy.days)
 
 
-def change_requested_text(order: Order, names: VariantNames, language: str) -> str:
-    """List all that the order's waiting request asks for."""
+def change_requested_text(
+    order: Order, names: VariantNames, language: str, *, is_withdrawn: bool = False
+) -> str:
+    """List all that the order's waiting request asks for, or asked for until it was withdrawn."""
     words, request = _words(language), order.waiting_request or CorrectionRequest()
-    lines = [words["change"].format(number=order.number)]
+    key = "cancel_withdrawn" if request.cancels else "change_withdrawn"
+    lines = [words[key if is_withdrawn else "change"].format(number=order.number)]
+    if request.cancels:
+        return "\n".join((*lines, *(f"{each.quantity} × {each.name}" for each in order.lines)))
     for item in request.items:
         line = order.line(item.line_id) if item.line_id else None
         units = (line.quantity if line else 1) if item.quantity is None else item.quantity
@@ -88,7 +97,7 @@ def change_requested_text(order: Order, names: VariantNames, language: str) -> s
             sender_phone="",
         )
         lines += detail_lines(wanted, language)
-    return "\n".join((*lines, "", words["unchanged"]))
+    return "\n".join(lines if is_withdrawn else (*lines, "", words["unchanged"]))
 
 
 def cancellation_requested_text(order: Order, language: str) -> str:
@@ -98,8 +107,10 @@ def cancellation_requested_text(order: Order, language: str) -> str:
 def return_requested_text(
     requested: Return, order: Order, policy: ReturnPolicy, language: str
 ) -> str:
-    """List the items, state the shop's policy, and ask for a photo if there is none."""
+    """List the items, state the shop's policy, and ask for a photo if one is needed."""
     words = _words(language)
+    reasons = {each.reason for each in requested.lines}
+    needs_photo = not requested.photo_ids and reasons != {ReturnReason.CHANGED_MIND}
     items = (
         f"{each.quantity} × {each.name}" + (f" → {each.wanted.name}" if each.wanted else "")
         for each in requested.lines
@@ -107,7 +118,7 @@ def return_requested_text(
     paragraphs = (
         (words["return"].format(number=order.number), *items),
         return_terms(policy, language),
-        (words["undecided"], *(() if requested.photo_ids else (words["no_photo"],))),
+        (words["undecided"], *((words["no_photo"],) if needs_photo else ())),
     )
     return "\n\n".join(filter(None, map("\n".join, paragraphs)))
 

@@ -45,7 +45,7 @@ _TEXTS: Final = {
         "point": "Titik di peta",
         "note": "Catatan: {note}",
         "repriced": "⚠️ Harga {name} berubah dari {was} menjadi {now}.",
-        "ask": "Balas *YA* atau *{code}* untuk memesan.",
+        "ask": "Balas *YA* atau *{code}* (kode ringkasan ini) untuk memesan.",
         "placed": "✅ Pesanan *{number}* sudah kami catat.\nTotal: {total}",
         "hold": "Barangnya kami simpan sampai {until}.",
         "how": "💳 *Cara bayar*",
@@ -89,7 +89,7 @@ _TEXTS: Final = {
         "point": "Point on the map",
         "note": "Note: {note}",
         "repriced": "⚠️ The price of {name} has changed from {was} to {now}.",
-        "ask": "Reply *YES* or *{code}* to order.",
+        "ask": "Reply *YES* or *{code}* (this summary's code) to order.",
         "placed": "✅ We have your order *{number}*.\nTotal: {total}",
         "hold": "We keep it for you until {until}.",
         "how": "💳 *How to pay*",
@@ -233,12 +233,16 @@ def placed_text(
     return "\n".join((*lines, "", words["how"], steps) if steps else lines)
 
 
-def order_text(order: Order, language: str) -> str:
-    """Format one order with its status, lines and total."""
+def order_text(order: Order, language: str, *, is_brief: bool = False) -> str:
+    """Format one order with its status and bill. If ``is_brief``, a parcel gets no bill."""
     words = _words(language)
     head = words["order"].format(number=order.number, status=status_text(order, language))
     tracking = words["tracking"].format(tracking=order.tracking) if order.tracking else ""
-    return "\n".join(filter(None, (head, tracking, *_bill(order, language))))
+    bill = list(_bill(order, language))
+    if is_brief and order.fulfilment_status in _SENT and not order.is_pick_up:
+        total = words["total"].format(amount=format_money(order.total, language))
+        bill = [total] if order.awaits_cash else []
+    return "\n".join(filter(None, (head, tracking, *bill)))
 
 
 def receipt_text(order: Order, language: str, *, method: str, paid_at: str) -> str:

@@ -67,6 +67,8 @@ def return_text(
     if status is ReturnStatus.COMPLETED and not replacement:
         step = "settled"
     lines = [words[step].format(number=order.number, replacement=replacement)]
+    if step == "cancelled":
+        lines += [f"{each.quantity} × {each.name}" for each in order_return.lines]
     if status in (ReturnStatus.APPROVED, ReturnStatus.COMPLETED):
         lines += [
             f"{each.quantity} × {each.name}"

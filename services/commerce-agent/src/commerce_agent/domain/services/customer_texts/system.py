@@ -50,6 +50,10 @@ _PLEASE_RESEND: Final = {
     "id": "Maaf, Kak, isi pesannya tidak sampai ke kami. Boleh dikirim ulang? 🙏",
     "en": "Sorry, your message did not reach us. Could you send it again? 🙏",
 }
+STAFF_ASKED_LINES: Final = {
+    "id": "Soal itu sudah saya tanyakan ke tim kami, Kak. Jawabannya kami kabari di sini. 🙏",
+    "en": "I have asked our team about that. We will give you the answer here. 🙏",
+}
 DEFAULT_LANGUAGE: Final = "id"
 
 

@@ -74,11 +74,16 @@ def safety_subject(text: str, *, earlier: str = "") -> str:
     A concern that the customer named only earlier is added.
     """
     if not (_ALWAYS.search(text) or _IS_CONDITION.search(text)):
-        concerns = (_IS_CONDITION, _IS_ALLERGY, _IS_ALLERGEN)
-        text = " ".join([text, *(word for each in concerns for word in each.findall(earlier))])
+        text = f"{text} {concerns(earlier)}"
     if _IS_ALLERGEN.search(text):
         text = _IS_ALLERGY.sub(" ", text)  # "contains egg" answers a question about egg allergy
     return _FILLER.sub(" ", text)
+
+
+def concerns(text: str) -> str:
+    """Return the conditions, allergies and allergens that a text names."""
+    patterns = (_IS_CONDITION, _IS_ALLERGY, _IS_ALLERGEN)
+    return " ".join(word for each in patterns for word in each.findall(text))
 
 
 def speaks_of_safety(passage: str) -> bool:

@@ -11,6 +11,7 @@ from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from shared.kernel import limits
 
 SEARCH_KNOWLEDGE = "search_knowledge"
+ASK_STAFF = "ask_staff"
 _SEND_IMAGE = "Attach the best match's image (a size chart, a menu) if the customer needs to see it"
 
 
@@ -37,6 +38,6 @@ def knowledge_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     @tool(args_schema=AskStaff)
     async def ask_staff(context: AgentContext, question: str) -> ToolOutcome | None:
         """Ask what the passages leave open. You keep the chat."""
-        return await executors["ask_staff"](context, question=question)
+        return await executors[ASK_STAFF](context, question=question)
 
     return [search_knowledge, ask_staff]

@@ -68,7 +68,7 @@ def _unused(shape: ToolSettings) -> Iterator[str]:
     if not (features.labels or features.ai_makes_labels):
         yield from ("label_conversation", "get_available_labels", "remove_label")
     if not features.has_tickets:
-        yield from ("create_ticket", "get_ticket_status")
+        yield "get_ticket_status"
     if all(each.is_paid_at_hand_over for each in shape.methods):
         yield from ("initiate_payment", "check_payment_status")
     if not shape.has_places:  # the fee is among the policies

@@ -51,11 +51,13 @@ class RequestOrderChange(WithReply):
     recipient_phone: Annotated[str | None, Field(max_length=limits.PHONE)] = None
     time: Annotated[str | None, Field(max_length=limits.AGENT_CHOICE)] = None
     items: Annotated[list[ChangedItem], Field(max_length=MAX_LINES)] = []
+    withdraw: bool = False
 
 
 class RequestReturn(WithReply):
     order: OrderNumber | None = None
     items: Annotated[list[ReturnedItem], Field(max_length=MAX_LINES)] = []
+    withdraw: bool = False
 
 
 def order_request_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
@@ -66,19 +68,19 @@ def order_request_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]
         context: AgentContext, items: Sequence[ChangedItem] = (), **details: Any
     ) -> ToolOutcome | None:
         """Ask staff to change a paid or prepared order. Give only the new values, in their words.
-        get_order_status has the items' codes. quantity is the new total; 0 removes. To withdraw a
-        request, hand over."""
+        get_order_status has the items' codes. quantity is the new total; 0 removes. withdraw ends
+        their request to change or cancel."""
         changes = [WantedChange(**dict(each)) for each in items]
         return await executors["request_order_change"](context, items=changes, **details)
 
     @tool(args_schema=RequestReturn)
     async def request_return(
-        context: AgentContext, items: Sequence[ReturnedItem] = (), order: str | None = None
+        context: AgentContext, items: Sequence[ReturnedItem] = (), **details: Any
     ) -> ToolOutcome | None:
         """Ask staff to take shipped items back, once you know which, why and, for an exchange,
         replace_with. get_order_status has the items' codes. Do not wait for a photo: recent ones
-        are attached, and a call without items adds a later one. To withdraw it, hand over."""
+        are attached, and a call without items adds a later one. withdraw ends their request."""
         returned = [WantedReturn(**dict(each)) for each in items]
-        return await executors["request_return"](context, items=returned, order=order)
+        return await executors["request_return"](context, items=returned, **details)
 
     return [request_order_change, request_return]

@@ -150,7 +150,7 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
         order_ids=frozenset(OrderId(UUID(each)) for each in order_ids),
         may_have_basket=row["has_basket"],
         has_returns=bool(row["with_returns"]),
-        may_ask_change=row["may_ask_change"],
+        may_ask_change=row["may_ask_change"] or bool(row["with_requests"]),
         may_ask_return=row["may_ask_return"],
     )
 

@@ -1,0 +1,35 @@
+"""A side question that the agent cannot answer goes to staff, and the sale goes on."""
+
+import pytest
+
+from tests.support.commerce.consent import QUOTE
+from tests.support.commerce.consent import chat as chat
+from tests.support.commerce.sales import ADD, SEARCH
+from tests.support.fakes.scripted_model import asks, says
+
+WRONG = (says("Untungnya Rp77.123."), says("Untungnya Rp78.123."))
+
+
+@pytest.mark.parametrize(
+    ("question", "yes"),
+    [("untungku brp per gelas", "ok lanjut"), ("what is my profit if I sell it?", "yes")],
+)
+async def test_the_recap_stays_open_after_two_refused_drafts(chat, question, yes):
+    await chat.recap()
+    await chat.say(question, *WRONG)
+
+    assert await chat.chat_env.db.fetchval("SELECT question FROM knowledge_questions") == question
+    await chat.say(yes)
+    assert await chat.status() == "confirmed"
+
+
+async def test_a_chat_that_keeps_failing_goes_to_a_person(chat):
+    for topic, owner in (("untung", "ai"), ("modal", "ai"), ("laba", "person")):
+        assert "tanyakan ke tim" in await chat.say(f"berapa {topic}?", *WRONG)
+        assert (await chat.chat_env.conversation())["owner"] == owner
+
+
+async def test_a_hand_over_sends_no_recap(chat):
+    hand_over = ("hand_over_to_human", {"reason": "Nego", "summary": "Nego", "reply": "Baik."})
+    steps = (asks(SEARCH), asks(ADD), asks(QUOTE), asks(hand_over))
+    assert "*YA*" not in await chat.say("2 es kopi susu gula aren, ambil di toko, nego", *steps)
