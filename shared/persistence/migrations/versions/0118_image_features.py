@@ -1,7 +1,4 @@
-"""Add the features by which a catalogue photo is found in a customer's image.
-
-A sweep fills the table, also for the photos that earlier releases stored.
-"""
+"""Add the features by which a catalogue photo is found in a customer's image."""
 
 from alembic import op
 
