@@ -53,8 +53,8 @@ class OrbImageMatcher(SqlQueries):
         """Add missing features, then delete those that are unused or due for another try."""
         if await self.update(tenant_id := claim.tenant_id):
             raise Postpone(timedelta(0))
-        stale = stored.c.path.not_in(select(_photos(tenant_id).c.path))
-        stale |= stored.c.retry_at < func.platform_now()
+        unused = stored.c.path.not_in(select(_photos(tenant_id).c.path))
+        stale = unused | (stored.c.retry_at < func.platform_now())
         async with Transaction(self._database, tenant_id) as tx:
             await tx.connection.execute(
                 delete(stored).where(stored.c.tenant_id == tenant_id, stale)
