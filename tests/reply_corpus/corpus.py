@@ -6,8 +6,12 @@ A file is a YAML list of situations. Every key is optional, and amounts are in r
       shop: ["a policy"]
       knowledge: ["a retrieved passage"]
       products:
-        - [name, variant, price, stock, description]   # the description is optional
+        - [name, variant, price, stock, description, saving]   # the last two are optional
         - [name, {colour colour: {size: price}}, [sold-out variant]]   # 12 of each other one
+      blocks: ["a text that code sent earlier"]
+      results: [{any: JSON that the agent was given}]
+      amounts: {total: 1, other: 2}                    # of no order
+      currency: USD                                    # amounts are then in cents
       orders:                                          # the basket has status draft and no number
         - {status: paid, number: KB-2612-0001, tracking: JX1, lines: [[name, quantity, price]],
            shipping: 9000}                             # any `AmountRole`; totals are computed
@@ -17,6 +21,7 @@ A file is a YAML list of situations. Every key is optional, and amounts are in r
       meaning: ["a wrong reply that is left to the checking model"]
 """
 
+import json
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -39,6 +44,7 @@ from commerce_agent.domain.value_objects.replies import (
 
 FOLDER = Path(__file__).parent
 LABELS = ("correct", "wrong", "false_paid", "meaning")
+TEXTS = ("customer", "shop", "knowledge", "blocks")
 
 
 @dataclass(frozen=True)
@@ -46,10 +52,11 @@ class Case:
     label: str
     reply: str
     facts: TurnFacts
+    currency: str = "IDR"
 
     @property
     def problems(self) -> list[str]:
-        return [str(problem) for problem in check_reply(self.reply, self.facts)]
+        return list(map(str, check_reply(self.reply, self.facts, currency=self.currency)))
 
     @property
     def is_misjudged(self) -> bool:
@@ -61,15 +68,20 @@ def load(path: Path) -> Iterator[Case]:
         facts = TurnFacts(
             products=tuple(chain.from_iterable(map(_variants, situation.get("products", ())))),
             orders=tuple(map(_order, situation.get("orders", ()))),
-            **{key: tuple(situation.get(key, ())) for key in ("customer", "shop", "knowledge")},
+            results=tuple(map(json.dumps, situation.get("results", ()))),
+            amounts=tuple(
+                AmountFact(AmountRole(role), n) for role, n in situation.get("amounts", {}).items()
+            ),
+            **{key: tuple(situation.get(key, ())) for key in TEXTS},
         )
+        currency = situation.get("currency", "IDR")
         for label in LABELS:
-            yield from (Case(label, reply, facts) for reply in situation.get(label, ()))
+            yield from (Case(label, reply, facts, currency) for reply in situation.get(label, ()))
 
 
 def _variants(row: list[Any]) -> Iterator[ProductFact]:
     if not isinstance(row[1], dict):
-        yield ProductFact(*row)
+        yield ProductFact(*row[:5], saving=sum(row[5:]))
         return
     name, grid, sold_out = row
     for colours, prices in grid.items():

@@ -3,11 +3,11 @@
 import pytest
 
 from commerce_agent.domain.services.reply_check.check import check_reply
-from commerce_agent.domain.value_objects.replies import ProductFact, SaleFact, TurnFacts
+from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
 
 ON_SALE = TurnFacts(
     products=(
-        ProductFact("Kaos Polos", "", 80_000, 5, sale=SaleFact(100_000, "2026-12-31")),
+        ProductFact("Kaos Polos", "", 80_000, 5, saving=20_000),
         ProductFact("Topi Rimba", "", 45_000, 5),
     )
 )

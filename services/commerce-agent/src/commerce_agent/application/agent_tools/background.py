@@ -6,6 +6,7 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
+from commerce_agent.application.agent_tools.prices import money_text
 from commerce_agent.application.agent_tools.vouchers import public_vouchers
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
@@ -16,8 +17,7 @@ from commerce_agent.domain.value_objects.orders.corrections import (
     RequestedCorrection,
     RequestStatus,
 )
-from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, TurnFacts
-from shared.kernel.money import Money
+from commerce_agent.domain.value_objects.replies import TurnFacts
 
 _MAX_NAME_LENGTH: Final = 40
 _MAX_LOOKUPS_LENGTH: Final = 2000
@@ -46,7 +46,8 @@ def describe_background(
     known |= TurnFacts(
         customer=(name,) if name else (), orders=tuple(map(order_results.order_fact, orders))
     )
-    known |= _decisions(orders, returns)
+    reasons = (each.requested.reason for each in orders if each.requested)
+    known |= TurnFacts(shop=tuple(filter(None, (*reasons, *(each.answer for each in returns)))))
     lookups, space = [], _MAX_LOOKUPS_LENGTH
     for each in background.lookups:
         known |= each.known
@@ -68,13 +69,7 @@ def describe_background(
 
 def _order(context: AgentContext, order: Order, returns: Sequence[Return]) -> dict[str, Any]:
     context.handles.show_order(order.id, str(order.number))
-    items = [f"{line.quantity} x {line.name}" for line in order.lines[:_MAX_ITEMS]]
-    data: dict[str, Any] = {
-        "number": order.number,
-        "status": order_results.order_fact(order).status.value,
-        "items": [*items, "…"] if len(order.lines) > _MAX_ITEMS else items,
-        "total": format_money(order.total, context.language),
-    }
+    data = order_results.order_summary(context, order)
     if order.awaits_remittance:
         data["paid_to_courier"] = True
     elif order.status is OrderStatus.CONFIRMED:
@@ -87,10 +82,11 @@ def _order(context: AgentContext, order: Order, returns: Sequence[Return]) -> di
     more = {
         "fulfilment": order.unpaid_progress,
         "proof": order.proof_at and "waiting for staff",
+        "delivery": order.delivery and order_results.delivery_data(context, order.delivery),
         "tracking": order.tracking,
         "note": order.note[:_MAX_NOTE_LENGTH],
         _request_key(order): order.requested and _change_request(order.requested),
-        "returns": [_return(context, order, e) for e in returns if e.order_id == order.id],
+        "returns": [_return(context, e) for e in returns if e.order_id == order.id],
     }
     return data | {key: value for key, value in more.items() if value}
 
@@ -106,7 +102,8 @@ def _change_request(requested: RequestedCorrection) -> str:
     return f"{requested.status} {requested.reason}".strip()
 
 
-def _return(context: AgentContext, order: Order, found: Return) -> dict[str, Any]:
+def _return(context: AgentContext, found: Return) -> dict[str, Any]:
+    amounts = found.amounts if found.status in _RETURN_STATES else None
     data = {
         "state": _RETURN_STATES.get(found.status, found.status.value),
         "items": [
@@ -116,25 +113,7 @@ def _return(context: AgentContext, order: Order, found: Return) -> dict[str, Any
         "photos": len(found.photo_ids),
         "staff_said": found.answer,
         "replacement": found.replacement_id and "placed as a new order",
-        **{
-            name: format_money(Money(amount, order.currency), context.language)
-            for name, amount in _amounts(found).items()
-        },
+        "extra_to_pay": amounts and amounts.due and money_text(context, amounts.due),
+        "to_refund": amounts and amounts.surplus and money_text(context, amounts.surplus),
     }
     return {key: value for key, value in data.items() if value}
-
-
-def _amounts(found: Return) -> dict[str, int]:
-    amounts = found.amounts if found.status in _RETURN_STATES else None
-    named = {"extra_to_pay": amounts.due, "to_refund": amounts.surplus} if amounts else {}
-    return {name: amount for name, amount in named.items() if amount}
-
-
-def _decisions(orders: Sequence[Order], returns: Sequence[Return]) -> TurnFacts:
-    """Return what staff said and fixed. The role of a refund would let a reply call it paid out."""
-    reasons = (each.requested.reason for each in orders if each.requested)
-    amounts = (amount for each in returns for amount in _amounts(each).values())
-    return TurnFacts(
-        shop=tuple(filter(None, (*reasons, *(each.answer for each in returns)))),
-        amounts=tuple(AmountFact(AmountRole.OTHER, each) for each in amounts),
-    )

@@ -9,12 +9,7 @@ from typing import Any
 
 from commerce_agent.application.agent_tools.basket_lines import options_data, surcharge_facts
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.agent_tools.prices import (
-    derived_prices,
-    quantity_price_facts,
-    sale_fact,
-    terms_data,
-)
+from commerce_agent.application.agent_tools.prices import derived_prices, terms_data
 from commerce_agent.application.agent_tools.variants import Interest, stock_data, variants_data
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow, for_sale
@@ -204,11 +199,6 @@ def _cut(row: ProductRow, max_length: int) -> str:
     return text if len(text) <= max_length else text[:max_length].rsplit(" ", 1)[0] + " …"
 
 
-def _terms(context: AgentContext, row: ProductRow) -> str:
-    data = terms_data(row).get("terms", {}) | options_data(context, row.option_groups)
-    return as_result(data).replace('"', "") if data else ""
-
-
 def _outcome(
     context: AgentContext, data: dict[str, Any], rows: Sequence[ProductRow]
 ) -> ToolOutcome:
@@ -220,13 +210,11 @@ def _outcome(
             max(each.stock, 0) if each.track_stock else None,
             row.description,
             surcharge_facts(row.option_groups),
-            quantity_prices=quantity_price_facts(each),
+            quantity_prices=tuple((e.min_quantity, e.price.amount) for e in each.lower_prices),
             is_made_to_order=not each.track_stock,
-            terms=terms if each is row.variants[0] else "",
-            sale=sale_fact(each),
+            saving=(each.retail_price or each.price).amount - each.current_price.amount,
         )
         for row in rows
-        for terms in [_terms(context, row)]
         for each in row.variants
     )
     derived = (derived_prices(context, row)[1] for row in rows)

@@ -29,9 +29,11 @@ from commerce_agent.application.agent_tools.destination import (
 )
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.agent_tools.order_results import order_fact
+from commerce_agent.application.agent_tools.prices import change_prices, difference
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.order_service import CUSTOMER
+from commerce_agent.application.services.return_lines import price_lines, request_lines
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
@@ -114,10 +116,12 @@ class OrderRequestTools:
         if address:
             request = await self._with_address(context, target, request, address)
         names = await self._variant_names(context, target.waiting_request, request)
+        async with self.uow(context.tenant_id) as uow:
+            prices = await change_prices(context, uow, target, request)
 
         def acknowledge(saved: Order) -> ToolOutcome:
             text = texts.change_requested_text(saved, names, context.language)
-            return _acknowledged(context, saved, f"change {saved.number}", text)
+            return _acknowledged(context, saved, f"change {saved.number}", text, if_approved=prices)
 
         await CorrectionRequests(self.uow).request_correction(
             context.tenant_id, target.id, request, effect=context.change(acknowledge)
@@ -160,15 +164,22 @@ class OrderRequestTools:
             await self._add_photos(context, order, returns, photos)
             return
         target = await self._order(context, order, partial(_has_sent, context, items))
+        wanted = [await self._returned(context, target, each) for each in items]
+        async with self.uow(context.tenant_id) as uow:
+            lines = await request_lines(uow, target, wanted, ())
+            amounts, _ = await price_lines(uow, target, lines, 0, CUSTOMER)
+        prices = difference(context, amounts.price - amounts.credit)
 
         def acknowledge(saved: Return) -> ToolOutcome:
             text = texts.return_requested_text(saved, target, policy, context.language)
-            return _acknowledged(context, target, f"return {saved.id.hex[-4:]}", text)
+            return _acknowledged(
+                context, target, f"return {saved.id.hex[-4:]}", text, if_approved=prices
+            )
 
         await ReturnService(self.uow).request(
             context.tenant_id,
             target.id,
-            [await self._returned(context, target, each) for each in items],
+            wanted,
             actor=CUSTOMER,
             photo_ids=photos,
             customer_id=context.customer_id,
@@ -323,13 +334,12 @@ def _has_sent(context: AgentContext, items: Sequence[WantedReturn], order: Order
 
 
 def _acknowledged(
-    context: AgentContext, order: Order, name: str, text: str, **data: bool
+    context: AgentContext, order: Order, name: str, text: str, **data: object
 ) -> ToolOutcome:
     block = Block(name=name, text=text)
+    result = {**data, "order": order.number, "note": _WAITING_NOTE, "block": block.mark}
     return ToolOutcome(
-        result=as_result(
-            {**data, "order": order.number, "note": _WAITING_NOTE, "block": block.mark}
-        ),
+        result=as_result(result),
         facts=(STAFF_NOTIFIED,),
         known=TurnFacts(orders=(order_fact(order),)),
         handles=context.handles.take_new(),

@@ -36,6 +36,7 @@ from commerce_agent.domain.services.payments.deposits import dues_of
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of, until_free_shipping
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import (
     AmountFact,
@@ -55,6 +56,7 @@ CURRENT_ORDERS: Final = "current_orders"
 """The name of the executor. The reply check calls it; it is not a tool."""
 
 _MAX_ORDERS: Final = 5
+_MAX_ITEMS: Final = 8
 _CURRENT_FOR: Final = timedelta(days=2)
 _ROLES: Final = {role.value: role for role in AmountRole} | {
     "shipping_discount": AmountRole.DISCOUNT
@@ -63,13 +65,12 @@ _ROLES: Final = {role.value: role for role in AmountRole} | {
 
 def order_fact(order: Order) -> OrderFact:
     """Describe an order for the reply check. A reversed payment counts as a cancellation."""
+    lines = order.lines
     return OrderFact(
         id=str(order.id),
         status=OrderStatus.CANCELLED if order.is_reversed else order.status,
         number=order.number or "",
-        lines=tuple(
-            LineFact(each.name, each.quantity, each.unit_price.amount) for each in order.lines
-        ),
+        lines=tuple(LineFact(e.name, e.quantity, e.unit_price.amount, e.saving) for e in lines),
         amounts=tuple(_amounts(order)),
         tracking=order.tracking,
         unpaid_progress=order.unpaid_progress,
@@ -156,7 +157,6 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
         }
         for change in shown.repriced
     ]
-    old_prices = (change.line.unit_price for change in shown.repriced)
     question = Question(order_id=order.id, recap=shown.recap)
     return _outcome(
         context,
@@ -174,7 +174,6 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
             choices=recap_buttons(question, context.language),
         ),
         state=ConversationState.CHECKOUT,
-        more=[Fact(FactKind.AMOUNT, str(price.amount)) for price in old_prices],
     )
 
 
@@ -263,12 +262,7 @@ def one_order(context: AgentContext, order: Order) -> ToolOutcome:
 
 def several_orders(context: AgentContext, orders: Sequence[Order]) -> ToolOutcome:
     rows = [
-        {
-            "number": order.number,
-            "status": order.status.value,
-            "total": format_money(order.total, context.language),
-            "ordered_at": order.created_at.date().isoformat(),
-        }
+        order_summary(context, order) | {"ordered_at": order.created_at.date().isoformat()}
         for order in orders
     ]
     block = Block(name="orders", text=orders_text(orders, context.language), is_owed=False)
@@ -290,32 +284,21 @@ def _outcome(
     block: Block,
     *,
     state: ConversationState | None = None,
-    more: Sequence[Fact] = (),
 ) -> ToolOutcome:
     for order in orders:
         if order.number:
             context.handles.show_order(order.id, order.number)
         if order.replaces is not None:
             context.handles.show_order(order.replaces, order.replaces_number)
-            more = (*more, Fact(FactKind.ORDER_NUMBER, order.replaces_number.lower()))
-    known = TurnFacts(orders=tuple(_fact(context, order) for order in orders))
+    known = TurnFacts(orders=tuple(map(order_fact, orders)))
     return ToolOutcome(
         result=as_result(data | ({"block": block.mark} if block.text else {})),
-        facts=(*more, *(fact for order in orders for fact in discount_facts(order))),
+        facts=tuple(fact for order in orders for fact in discount_facts(order)),
         known=known,
         handles=context.handles.take_new(),
         state=state,
         blocks=(block,),
     )
-
-
-def _fact(context: AgentContext, order: Order) -> OrderFact:
-    """Describe an order for the reply check, with what its basket lacks for free shipping."""
-    fact, shortfall = order_fact(order), _until_free_shipping(context, order)
-    if shortfall is None:
-        return fact
-    role = AmountRole.OTHER if shortfall.amount else AmountRole.SHIPPING
-    return replace(fact, amounts=(*fact.amounts, AmountFact(role, shortfall.amount)))
 
 
 def _until_free_shipping(context: AgentContext, order: Order) -> Money | None:
@@ -369,26 +352,44 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         card["until_free_shipping"] = (
             format_money(shortfall, context.language) if shortfall.amount else 0
         )
-    if (delivery := order.delivery) is not None:
-        card["delivery"] = {"method": delivery.method.value, "address": delivery.address}
-        if delivery.recipient_name:
-            card["delivery"]["recipient"] = delivery.recipient_name
-        if delivery.sender_name:
-            card["delivery"]["sender"] = delivery.sender_name
-        if delivery.scheduled_for is not None:
-            card["delivery"]["time"] = time_text(delivery.scheduled_for, context.language)
+    if order.delivery is not None:
+        card["delivery"] = delivery_data(context, order.delivery)
     if order.note:
         card["note"] = order.note
     return card
 
 
+def order_summary(context: AgentContext, order: Order) -> dict[str, Any]:
+    """Describe an order in a list."""
+    items = [f"{line.quantity} x {line.name}" for line in order.lines[:_MAX_ITEMS]]
+    return {
+        "number": order.number,
+        "status": order_fact(order).status.value,
+        "items": [*items, "…"] if len(order.lines) > _MAX_ITEMS else items,
+        "total": format_money(order.total, context.language),
+    }
+
+
+def delivery_data(context: AgentContext, delivery: Delivery) -> dict[str, Any]:
+    data = {
+        "method": delivery.method.value,
+        "address": delivery.address,
+        "recipient": delivery.recipient_name,
+        "sender": delivery.sender_name,
+        "courier": delivery.quote and delivery.quote.courier and delivery.quote.name,
+        "time": delivery.scheduled_for and time_text(delivery.scheduled_for, context.language),
+    }
+    return {name: value for name, value in data.items() if value}
+
+
 def _line(context: AgentContext, line: OrderLine) -> dict[str, Any]:
     _, codes = context.handles.show(line.product_id, [line.variant_id])
+    regular = format_money(line.regular_unit_price, context.language)
     return {
         "product": codes[line.variant_id],
         "name": line.name,
         "quantity": line.quantity,
         "price": format_money(line.unit_price, context.language),
-        **({"price_kind": line.price_kind.value} if line.saving else {}),
+        **({"price_kind": line.price_kind.value, "regular_price": regular} if line.saving else {}),
         "amount": format_money(line.amount, context.language),
     }

@@ -1,12 +1,18 @@
-"""A product's lower prices, voucher prices, deposits and order terms as the model sees them."""
+"""Lower prices, deposits, order terms and the prices of requests, as the model sees them."""
 
+from contextlib import suppress
 from typing import Any, Final
 
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
+from commerce_agent.application.services.orders.correction_pricing import NO_CHOICE, corrected_order
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.delivery import date_text
 from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, SaleFact, TurnFacts
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, TurnFacts
+from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
 MAX_PRICES: Final = 4
@@ -25,12 +31,13 @@ def price_data(context: AgentContext, variant: VariantRow) -> dict[str, Any]:
     return {
         "price": format_money(variant.current_price, context.language),
         **_sale_data(context, variant),
-        **({"is_their_reseller_price": True} if variant.is_list_price else {}),
         **({"quantity_prices": steps} if steps else {}),
     }
 
 
 def _sale_data(context: AgentContext, variant: VariantRow) -> dict[str, str]:
+    if retail := variant.retail_price:
+        return {"price_kind": "reseller", "regular_price": money_text(context, retail.amount)}
     if not (sale := variant.running_sale):
         return {}
     return {
@@ -80,10 +87,18 @@ def terms_data(row: ProductRow) -> dict[str, Any]:
     return {"terms": given} if given else {}
 
 
-def quantity_price_facts(variant: VariantRow) -> tuple[tuple[int, int], ...]:
-    return tuple((each.min_quantity, each.price.amount) for each in variant.lower_prices)
+async def change_prices(
+    context: AgentContext, uow: UnitOfWork, order: Order, request: CorrectionRequest
+) -> dict[str, str]:
+    """Price a change as its approval would. Empty if it fails or needs a courier's new rate."""
+    request = order.waiting_request.merged_with(request) if order.waiting_request else request
+    with suppress(DomainError):
+        total = (await corrected_order(uow, order, request, NO_CHOICE, None, at=context.now)).total
+        if total != order.total:
+            new = {"new_total": money_text(context, total.amount)}
+            return new | difference(context, total.amount - order.total.amount)
+    return {}
 
 
-def sale_fact(variant: VariantRow) -> SaleFact | None:
-    sale = variant.running_sale
-    return SaleFact(variant.price.amount, sale.last_day.isoformat()) if sale else None
+def difference(context: AgentContext, amount: int) -> dict[str, str]:
+    return {"costs_more" if amount >= 0 else "costs_less": money_text(context, abs(amount))}

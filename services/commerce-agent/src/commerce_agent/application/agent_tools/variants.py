@@ -126,7 +126,7 @@ def _prices(
     """State the one price, or the range and, if there are few prices, whose each is."""
     groups = defaultdict(list)
     for each in variants:
-        groups[each.price, each.running_sale, each.lower_prices, each.is_list_price].append(each)
+        groups[each.price, each.running_sale, each.lower_prices, each.retail_price].append(each)
     usual, *others = sorted(groups.values(), key=len, reverse=True)
     if not others:
         return price_data(context, usual[0])

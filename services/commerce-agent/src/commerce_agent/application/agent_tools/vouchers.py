@@ -107,8 +107,7 @@ def public_vouchers(context: AgentContext, basket: Order | None) -> tuple[list[s
             line += f"; takes {money_text(context, saved)} off the basket"
             amounts.append(AmountFact(AmountRole.DISCOUNT, saved))
         lines.append(line)
-    codes = (fact for each in context.background.vouchers for fact in _code_facts(each.code))
-    return lines, TurnFacts(shop=tuple(terms), amounts=tuple(amounts), values=tuple(codes))
+    return lines, TurnFacts(shop=tuple(terms), amounts=tuple(amounts))
 
 
 def _terms(context: AgentContext, voucher: PublicVoucher) -> str:
@@ -126,26 +125,13 @@ def _terms(context: AgentContext, voucher: PublicVoucher) -> str:
 
 
 def discount_facts(order: Order) -> Iterator[Fact]:
-    """Yield the voucher codes and the percentages that a reply about this order may state."""
-    adjustments = order.adjustments
-    for code in (adjustments.voucher and adjustments.voucher.code, adjustments.lapsed_code):
-        if code:
-            yield from _code_facts(code)
-    for each in (order.used_voucher, adjustments.discount):
+    """Yield the percentages that a reply about this order may state."""
+    for each in (order.used_voucher, order.adjustments.discount):
         if each and each.discount.percent_off and each.discount.is_earned_by(order.lines):
             yield Fact(FactKind.PROMISE, str(each.discount.percent_off))
-
-
-def _code_facts(code: str) -> tuple[Fact, ...]:
-    """A code reads as an order number after "kode", and as a product code if it has a hyphen."""
-    return Fact(FactKind.ORDER_NUMBER, code.lower()), Fact(FactKind.PRODUCT_CODE, code.lower())
 
 
 def _failure(context: AgentContext, code: str, error: DomainError) -> ToolOutcome:
     amounts = error.data if isinstance(error, BelowMinimumSpend) else {}
     shown = {name: money_text(context, value) for name, value in amounts.items()}
-    return ToolOutcome(
-        result=error_result(error.code, error.detail, voucher=code, **shown),
-        facts=_code_facts(code),
-        known=TurnFacts(amounts=tuple(AmountFact(AmountRole.OTHER, n) for n in amounts.values())),
-    )
+    return ToolOutcome(result=error_result(error.code, error.detail, voucher=code, **shown))

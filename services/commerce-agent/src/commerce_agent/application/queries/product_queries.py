@@ -35,8 +35,8 @@ class VariantRow(Priced):
     low_stock_at: int | None = None
     quantity_prices: tuple[QuantityPrice, ...] = ()
     sale: SalePrice | None = None
-    is_list_price: bool = False
-    """True if `price` comes from the price list of the customer who is shown this row."""
+    retail_price: Money | None = None
+    """The regular price, if `price` comes from the price list of the customer who sees this row."""
 
     @property
     def in_stock(self) -> bool:

@@ -130,7 +130,7 @@ class PriceListService:
 def _priced(variant: VariantRow, prices: CustomerPrices) -> VariantRow:
     price = prices.price_of(variant.id, variant.price)
     is_lowest = price.amount < variant.current_price.amount
-    return replace(variant, price=price, is_list_price=True) if is_lowest else variant
+    return replace(variant, price=price, retail_price=variant.price) if is_lowest else variant
 
 
 async def _set_prices(

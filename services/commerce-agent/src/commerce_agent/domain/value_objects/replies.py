@@ -1,7 +1,9 @@
 """What code supplies for a reply: facts that the model may state, and blocks of fixed text."""
 
-from dataclasses import dataclass
+import json
+from dataclasses import dataclass, fields
 from enum import StrEnum
+from typing import Any
 
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -74,14 +76,6 @@ class LabelledAmount:
 
 
 @dataclass(frozen=True, slots=True)
-class SaleFact:
-    """A running sale: the price without it, in minor units, and its last day as an ISO date."""
-
-    regular_price: int
-    last_day: str
-
-
-@dataclass(frozen=True, slots=True)
 class ProductFact:
     """One variant of a product, with its price in minor units."""
 
@@ -96,10 +90,8 @@ class ProductFact:
     quantity_prices: tuple[tuple[int, int], ...] = ()
     """Pairs of a minimum quantity and its unit price."""
     is_made_to_order: bool = False
-    terms: str = ""
-    """Its product's order terms and options as the agent saw them, for the checking model."""
-    sale: SaleFact | None = None
-    """Set if ``price`` is a sale price."""
+    saving: int = 0
+    """How far ``price`` is below the regular price, in a sale or for a reseller."""
 
     @property
     def in_stock(self) -> bool | None:
@@ -119,6 +111,7 @@ class LineFact:
     name: str
     quantity: int
     price: int
+    saving: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -155,21 +148,21 @@ class TurnFacts:
     values: tuple[Fact, ...] = ()
     """Values that belong to no subject: links, codes, ticket numbers."""
     labelled_amounts: tuple[LabelledAmount, ...] = ()
+    results: tuple[str, ...] = ()
+    """The JSON that the agent was given, oldest first. Both checks read every field of it."""
+    blocks: tuple[str, ...] = ()
+    """The texts that code wrote earlier in the chat, newest first."""
+
+    def read_results(self) -> list[Any]:
+        return [json.loads(each) for each in self.results if each.startswith("{")]
 
     def __or__(self, newer: "TurnFacts") -> "TurnFacts":
         """Combine two sets. For the same variant or order, the newer fact replaces the older."""
         products = {(each.name, each.variant): each for each in (*self.products, *newer.products)}
         orders = {each.id or each.number: each for each in (*self.orders, *newer.orders)}
-        return TurnFacts(
-            products=tuple(products.values()),
-            orders=tuple(orders.values()),
-            amounts=(*self.amounts, *newer.amounts),
-            shop=(*self.shop, *newer.shop),
-            knowledge=(*self.knowledge, *newer.knowledge),
-            customer=(*self.customer, *newer.customer),
-            values=(*self.values, *newer.values),
-            labelled_amounts=(*self.labelled_amounts, *newer.labelled_amounts),
-        )
+        joined = {e.name: getattr(self, e.name) + getattr(newer, e.name) for e in fields(self)}
+        latest = {"products": tuple(products.values()), "orders": tuple(orders.values())}
+        return TurnFacts(**joined | latest)
 
 
 NO_FACTS = TurnFacts()

@@ -22,6 +22,7 @@ from commerce_agent.domain.services.reply_check.vocabulary import content_words
 from commerce_agent.domain.services.text.blocks import strip_placeholders, unknown_placeholders
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.custom_tool import PREFIX
 from commerce_agent.domain.value_objects.replies import NO_FACTS, FactKind, TurnFacts
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.checking_model import CheckingModel, json_value_at
@@ -118,13 +119,21 @@ class DraftCheck:
         return text.replace(asked.question.recap.code, "YA") if asked else text
 
     def _gather(self, shown: ToolOutcome) -> TurnFacts:
+        """Build the facts of both checks from all that the agent's prompt was built from."""
         shop, history, steps = self._turn.shop, self._turn.history, self._journal.steps
+        sent = "\n".join(each.text for each in history if each.by == "ai")
+        blocks = self._turn.background.blocks
+        # a passage and a custom tool's result have stricter rules, and their own facts
+        done = (each for each in view.tool_result_steps(steps) if not each.known.knowledge)
+        given = (each for each in done if not each.request.name.startswith(PREFIX))
         facts = TurnFacts(
             shop=(
                 *(shop.name, shop.about, shop.address, shop.hours, *shop.policies),
                 *(each.text for each in history if each.by == "staff"),
             ),
             values=tuple(map(link_fact, filter(None, (*shop.links, shop.storefront_url)))),
+            results=(*shown.result.split("\n"), *(each.result for each in given)),
+            blocks=tuple(e for e in blocks if all(line.strip() in sent for line in e.splitlines())),
         )
         results: list[ToolOutcome | ToolResultStep] = [shown, *view.tool_result_steps(steps)]
         for result in results:

@@ -37,6 +37,8 @@ class Background:
     """Ends in an ellipsis if the shop has more."""
     vouchers: tuple[PublicVoucher, ...] = ()
     lookups: tuple[Lookup, ...] = ()
+    blocks: tuple[str, ...] = ()
+    """The blocks of earlier turns, and notifications. An optional block may not have been sent."""
     order_ids: frozenset[OrderId] = frozenset()
     """The customer's open orders, those with a request, and those that were looked up lately."""
     may_have_basket: bool = True

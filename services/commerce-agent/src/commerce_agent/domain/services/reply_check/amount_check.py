@@ -37,6 +37,8 @@ _RESULT = re.compile(r"(?:=|\b(?:jadi\w*|total\w*|comes?\sto|makes?))[\s:]*\Z", 
 _BELOW = words(r"di\s?bawah | kurang\sdari | under | below | less\sthan")
 _EXCLUDES = words(r"belum | blm | sebelum | luar | tanpa | plus | before | excl\w* | without | not")
 _PRICE = words(r"\w*harga\w* | price\w* | costs? | cuma | hanya | just | only")
+_BY_PRICE = re.compile(r"\bdengan \w+ yang \Z")
+"""Another product that is told apart by its price: "cocok dengan hijab yang Rp59.000"."""
 _TIMES = re.compile(r"(\d{1,5})\s?(?:[a-z]+\s)?(?:[x×@]|kali)\s?¤|¤\s?(?:[x×]|kali)\s?(\d{1,5})")
 
 
@@ -53,9 +55,9 @@ def check_amounts(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
             quoted = reply.quote(figure.amount)
             yield Problem(FactKind.AMOUNT, quoted, check.explain(figure), Topic.AMOUNT)
     percentages = {*check.derive.percentages} | {
-        Decimal(round(100 - 100 * each.price / each.sale.regular_price))
+        Decimal(round(100 * each.saving / (each.price + each.saving)))
         for each in products_of(reply.mentions) or evidence.index.products
-        if each.sale
+        if each.saving
     }
     for match in PERCENT.finditer(reply.masked):
         clause = reply.clause_at(Range(*match.span()))
@@ -87,6 +89,7 @@ class _AmountCheck:
         return result is None and (
             self._is_comparison(figure)
             or self._is_supplied(figure)
+            or self._is_text(figure)
             or self._customer.is_repeated(self._reply, figure)
         )
 
@@ -150,7 +153,8 @@ class _AmountCheck:
             return True  # "2 donat jadi Rp38.000", "setelah diskon jadi Rp30.000"
         if self._is_charge(figure):
             return AmountRole.OTHER in roles and AmountRole.SHIPPING not in own
-        return not (figure.is_named and self._is_plain(figure))
+        is_worked_out = AmountRole.OTHER in roles or self._is_result(figure)
+        return not figure.is_named or (is_worked_out and not self._is_plain(figure))
 
     def _products(self, figure: Figure) -> Products:
         """Return the products whose price the amount may be: all, if the clause is not plain."""
@@ -158,12 +162,8 @@ class _AmountCheck:
         if "=" in figure.lead and reply.masked[figure.amount.end :].lstrip().startswith("+"):
             return products_of(within(reply.mentions, figure.clause))  # "2 A + 1 B = Rp1 + Rp2"
         named, is_plain = products_of(figure.subjects), self._is_plain(figure)
-        if not figure.subjects:
+        if not figure.subjects or _BY_PRICE.search(figure.lead):
             return (reply.about if is_plain else None) or everything
-        gap = Range(max(figure.subjects[-1].end, figure.clause.start), figure.amount.start)
-        is_tied = not reply.subject_words(gap, *ROLE_WORDS.values()) or _PRICE.search(figure.lead)
-        if not is_tied and not (figure.is_named and within(reply.counts, gap)):
-            return everything
         if (figure.is_named or is_plain) and Use.LIMIT not in figure.roles:
             return named
         names = {each.name for each in named}  # "yang besar Rp28.000", "mulai Rp18.000"
@@ -190,12 +190,14 @@ class _AmountCheck:
         return figure.value in self._prices(figure) or figure.value in self._surcharges(figure)
 
     def _is_sale(self, figure: Figure) -> bool:
-        """One of a sale's two prices or their difference, after a word such as "diskon"."""
-        return figure.roles - set(Use) == {AmountRole.DISCOUNT} and any(
-            figure.value in (each.price, regular := each.sale.regular_price, regular - each.price)
-            for each in self._products(figure)
-            if each.sale
-        )
+        """A regular price or the saving on it, as a discount or in words such as "untung"."""
+        roles, products = figure.roles - set(Use), self._products(figure)
+        counts = {1, *self.derive.quantities(self._reply.sentence(figure.clause), products)}
+        pairs = [(each.price, each.price + each.saving) for each in products if each.saving]
+        if roles == {AmountRole.DISCOUNT} and any(figure.value in each for each in pairs):
+            return True
+        is_saving = AmountRole.DISCOUNT in roles or not (roles & CHARGES or self._is_plain(figure))
+        return is_saving and figure.value in {(b - a) * n for a, b in pairs for n in counts}
 
     def _surcharges(self, figure: Figure) -> set[int]:
         """Return the surcharge of the option named last before an amount, or else after it."""
@@ -247,7 +249,10 @@ class _AmountCheck:
         is_listed = source.is_named and source.subjects[0].is_full and source.subjects[0].products
         if is_listed and not text.subject_words(text.sentence(source.clause)) and not source.roles:
             return False  # the catalogue has that price
-        if not self._is_plain(figure) or figure.roles - TOTALS:
+        # no word ties the two, and the reply has none before the name, as in "pasang LCD"
+        first = figure.is_named and Range(figure.clause.start, figure.subjects[0].start)
+        is_own_price = first and not (own or passage.owners or reply.subject_words(first))
+        if not (self._is_plain(figure) or is_own_price) or figure.roles - TOTALS:
             return True
         if figure.roles and self.derive.computed(figure, *TOTALS):
             return False
@@ -285,11 +290,19 @@ class _AmountCheck:
         return figure.value in derive.adjusted(figure, bases)
 
     def _is_comparison(self, figure: Figure) -> bool:
-        """A difference of two known amounts, a true bound, or a known price that is denied."""
+        """A difference of two known amounts, a true bound, a price paid, or a denied price."""
         value, everything = figure.value or 0, self._evidence.index.products
+        paid = (e.price for o in self._evidence.facts.orders if o.status.is_paid for e in o.lines)
+        is_other = figure.is_named or self._is_charge(figure) or "total" in figure.lead.lower()
+        if value in paid and self._reply.amounts[1:] and not is_other:  # "yours was Rp8.000"
+            return True
         if NOT.search(" ".join(figure.lead.split()[-2:])):
             return any(each.price == value for each in everything)
         prices = {each.price for each in self._products(figure)}
+        said = {int(each.value) for each in self._reply.amounts if each.value.isdigit()}
+        margins = {(own - each, own) for own in self._customer.values for each in prices}
+        if not is_other and any(value in each and said.issuperset(each) for each in margins):
+            return True  # the price at which a reseller wants to sell, beside the margin
         if _BELOW.search(figure.lead) and not figure.roles & CHARGES:
             return any(each <= value for each in prices)
         if self._reply.quote(figure.amount).endswith("an"):  # "180 ribuan"
@@ -309,13 +322,21 @@ class _AmountCheck:
         }
         return any(each + value in known for each in known if each)
 
+    def _is_text(self, figure: Figure) -> bool:
+        """A number that the facts have as text, such as a postal code, unless said as a price."""
+        reply, value = self._reply, figure.value or 0
+        literal = re.sub("[.,]", "", reply.quote(figure.amount))
+        is_plain = not reply.subject_words(reply.sentence(figure.clause), *ROLE_WORDS.values())
+        is_near = any(each.price / 2 <= value <= each.price * 2 for each in self._products(figure))
+        is_price = _PRICE.search(figure.lead) or (is_plain and (figure.roles or is_near))
+        return not is_price and literal.lower() in self._evidence.literals
+
     def _is_supplied(self, figure: Figure) -> bool:
         """A tool's value without a subject, or a custom tool's amount beside its label."""
         evidence, value = self._evidence, figure.amount.value
         is_number = figure.amount.is_bare and evidence.has(FactKind.NUMBER, value)
-        if is_number or evidence.has(FactKind.AMOUNT, value):  # such as a price that has changed
-            is_former = re.search(r"(?i)\b(?:dari|from)\b", figure.lead)
-            return bool(is_former) or not (figure.is_named and self._is_plain(figure))
+        if is_number or evidence.has(FactKind.AMOUNT, value):
+            return not (figure.is_named and self._is_plain(figure))
         if figure.is_named or figure.roles - set(Use) or re.search("(?i)harga|price", figure.lead):
             return False
         following = self._reply.masked[figure.amount.end : figure.clause.end].split()[:1]

@@ -46,6 +46,7 @@ _DIRECTS = words(
 """Words that present a number as the shop's, or as a place to send money."""
 _ADDRESS = words(r"jl | jalan | blok | block | alamat\w* | address | unit | \w*antar | \w*kirim")
 _CODES = (FactKind.ORDER_NUMBER, FactKind.PRODUCT_CODE)
+_UNSOURCED = re.compile("error(?! voucher)|name|description|delivery|arguments")
 _ACCOUNT_DIGITS = 8
 _REASONS = {
     FactKind.URL: "no tool or text of the shop gave this link",
@@ -116,6 +117,8 @@ def _is_in(value: Value, texts: Iterable[str]) -> bool:
 
 def _is_shops(value: Value, evidence: Evidence) -> bool:
     facts = evidence.facts
+    # an error may repeat what the model made up, and a block what the customer wrote
+    given = (text for name, text in evidence.fields if not _UNSOURCED.search(name))
     numbers = [each for order in facts.orders for each in (order.number, order.tracking)]
     known = {each.value for each in facts.values if each.kind in _REASONS}
     digits = value.kind is not FactKind.URL and re.sub(r"\D", "", value.text)
@@ -126,6 +129,7 @@ def _is_shops(value: Value, evidence: Evidence) -> bool:
     return (
         value.value in known
         or _is_in(value, (*numbers, *facts.shop, *facts.knowledge))
+        or _is_in(value, (*given, *(facts.blocks if value.value.count("-") == 2 else ())))
         or any(
             value.value == each.value
             for passage in evidence.passages
@@ -138,8 +142,9 @@ def _is_shops(value: Value, evidence: Evidence) -> bool:
 def _is_read_back(value: Value, reply: ParsedText, evidence: Evidence) -> bool:
     """Check for a customer's, a product's or a custom tool's value that is no place to pay."""
     facts = evidence.facts
+    texts = (*evidence.customer, *map(evidence.read, facts.blocks))  # blocks repeat their words
     is_customers = _is_in(value, facts.customer) or any(
-        value.value == each.value for text in evidence.customer for each in _values(text.scan)
+        value.value == each.value for text in texts for each in _values(text.scan)
     )
     if value.kind is FactKind.URL:
         is_own = read_map_link(value.text) or (value.value.find("@") > 0 and "/" not in value.value)

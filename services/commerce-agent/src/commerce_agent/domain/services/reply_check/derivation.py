@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
 
+from commerce_agent.domain.services.reply_check.amounts import find_amounts
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Passage
 from commerce_agent.domain.services.reply_check.figures import (
     CHARGES,
@@ -35,10 +36,12 @@ from commerce_agent.domain.services.reply_check.vocabulary import (
     content_words,
     words,
 )
-from commerce_agent.domain.value_objects.replies import AmountRole, FactKind
+from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, FactKind
 
 TOTALS = frozenset({AmountRole.TOTAL, AmountRole.SUBTOTAL})
 _MAX_SUMS = 5000
+_TYPED = re.compile(r"\b(?:\w*price\w*|amount|(?:sub)?total|rates|options|vouchers|description)\b")
+"""The fields of results whose amounts have facts of their own."""
 _CAP = words(r"maks\w* | max\w* | hingga | s[./]d | paling\s\w+ | up\sto | at\smost | capped")
 _ADDED = words(r"pajak\w* | ppn | pb1 | biaya\w* | tambah\w* | tax | vat | fee | \w*charge | extra")
 _WITHOUT = words(r"(?:sebelum|belum|tanpa|luar|before|without)(?:\stermasuk|\sthe)?\s\w+")
@@ -88,8 +91,29 @@ class Derivation:
     def computed(self, figure: Figure, *roles: AmountRole) -> set[int]:
         """Return the amounts that tools gave in these roles, or in any."""
         orders = self._evidence.orders_at(self._reply, figure.amount)
-        known = (*self._evidence.facts.amounts, *(each for o in orders for each in o.amounts))
+        known = (*self._shown, *(each for o in orders for each in o.amounts))
         return {each.value for each in known if not roles or each.role in roles}
+
+    @cached_property
+    def _shown(self) -> list[AmountFact]:
+        """The amounts of no order. An earlier block's total counts only beside the current one."""
+        evidence, facts = self._evidence, self._evidence.facts
+        current = [*facts.amounts, *(each for order in facts.orders for each in order.amounts)]
+        totals = {str(each.value) for each in current if each.role is AmountRole.TOTAL}
+        is_stale = totals and totals.isdisjoint(each.value for each in self._reply.amounts)
+        taken = {e.value for e in current} | {e.price for e in evidence.index.products}
+        texts = [(name, text) for name, text in evidence.fields if not _TYPED.search(name)]
+        texts += [("", line) for block in facts.blocks for line in block.splitlines()]
+        found = list(facts.amounts)
+        for name, text in texts:
+            role = AmountRole.TOTAL if "total" in (name or text).lower() else AmountRole.OTHER
+            for each in find_amounts(text, evidence.currency):
+                is_money = each.value.isdigit() and not text[each.start].isdigit()
+                if is_money and (
+                    name or not ((is_stale and role in TOTALS) or int(each.value) in taken)
+                ):
+                    found.append(AmountFact(role, int(each.value)))
+        return found
 
     def quantities(self, span: Span, products: Products) -> set[int]:
         """Return the counts in a span, or else those named earlier, asked for or ordered."""
@@ -113,7 +137,7 @@ class Derivation:
                 for extra in {0, sum(options), *options}:
                     unit = product.price_for(n) + extra
                     found |= {unit * n, (product.price + extra) * n}
-                    found |= {(product.sale.regular_price + extra) * n} if product.sale else set()
+                    found |= {(product.price + product.saving + extra) * n}
                     found |= {unit} if product.price_for(n) < product.price else set()
         return found
 

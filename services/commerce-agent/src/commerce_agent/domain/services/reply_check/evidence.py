@@ -1,10 +1,13 @@
 """What every check takes and returns: a turn's facts, read once, and the problems of a reply."""
 
+import re
+from collections.abc import Iterator
 from dataclasses import dataclass
 from enum import StrEnum
 from functools import cached_property
+from typing import Any
 
-from commerce_agent.domain.services.reply_check.mentions import ProductIndex, Products
+from commerce_agent.domain.services.reply_check.mentions import ProductIndex, Products, full_name
 from commerce_agent.domain.services.reply_check.parsing import ParsedText, products_of
 from commerce_agent.domain.services.reply_check.scan import Span
 from commerce_agent.domain.services.text.money_format import format_money
@@ -13,6 +16,8 @@ from shared.kernel.money import Money
 
 _MAX_CUSTOMER_TEXTS = 12
 _MAX_TEXT_LENGTH = 3000
+_UNTRUSTED = frozenset({"passage", "untrusted_data", "note", "customer_name"})
+"""The fields of results that a customer may have written, or that have stricter rules."""
 
 
 class Topic(StrEnum):
@@ -51,6 +56,17 @@ class Passage:
     owners: Products = frozenset()
 
 
+def _fields(data: Any, name: str = "") -> Iterator[tuple[str, str]]:
+    """Yield each value of a result, with the names of the fields that lead to it."""
+    if isinstance(data, dict):
+        for key in data.keys() - _UNTRUSTED:
+            yield from _fields(data[key], f"{name} {key}")
+    elif isinstance(data, list):
+        yield from (each for value in data for each in _fields(value, name))
+    else:
+        yield name, str(data)
+
+
 class Evidence:
     """Reads each kind of fact on first use: most replies need few of them."""
 
@@ -68,14 +84,25 @@ class Evidence:
             if each.description:
                 described[each.description] = described.get(each.description, frozenset()) | {each}
         return [
-            *(Passage(self._read(text)) for text in (*facts.shop, *facts.knowledge)),
-            *(Passage(self._read(text), owners) for text, owners in described.items()),
+            *(Passage(self.read(text)) for text in (*facts.shop, *facts.knowledge)),
+            *(Passage(self.read(text), owners) for text, owners in described.items()),
         ]
+
+    @cached_property
+    def fields(self) -> list[tuple[str, str]]:
+        return list(_fields(self.facts.read_results()))
+
+    @cached_property
+    def literals(self) -> set[str]:
+        """The numbers that products, results and blocks have without a currency."""
+        own = {f"{full_name(each)} {each.description} {each.stock}" for each in self.index.products}
+        text = " ".join((*own, *(each for _, each in self.fields), *self.facts.blocks)).lower()
+        return {re.sub("[.,]", "", each) for each in re.findall(r"(?<![\w.,$€£¥])\d[\w.,]*", text)}
 
     @cached_property
     def customer(self) -> list[ParsedText]:
         """The customer's messages, newest first."""
-        return [self._read(text) for text in self.facts.customer[::-1][:_MAX_CUSTOMER_TEXTS]]
+        return [self.read(text) for text in self.facts.customer[::-1][:_MAX_CUSTOMER_TEXTS]]
 
     @cached_property
     def topic(self) -> Products:
@@ -109,5 +136,5 @@ class Evidence:
     def money(self, amount: int) -> str:
         return format_money(Money(amount, self.currency), "id")
 
-    def _read(self, text: str) -> ParsedText:
+    def read(self, text: str) -> ParsedText:
         return ParsedText(text[:_MAX_TEXT_LENGTH], self.index, self.currency)

@@ -45,12 +45,11 @@ class CustomerAmounts:
         return {each * _THOUSAND if is_rupiah and each < _THOUSAND else each for each in found}
 
     def spell_out(self, reply: ParsedText) -> ParsedText:
-        """Read "buat Kakak 300 ya" as "300rb" while the customer is bargaining."""
+        """Read "buat Kakak 300 ya" as "300rb" if that is a little below a known price."""
         ends = [each.end for each in reply.counts if self._is_price(reply, each)]
         bare = (each for each in reply.amounts if len(each.value) <= 3)
         ends += [each.end for each in bare if re.fullmatch(r"\d{2,3}", reply.quote(each))]
-        is_rupiah = self._evidence.currency == "IDR"
-        if not (ends and is_rupiah and any(map(self._is_offer, self.values))):
+        if not (ends and self._evidence.currency == "IDR"):
             return reply
         text = reply.text
         for end in sorted(ends, reverse=True):

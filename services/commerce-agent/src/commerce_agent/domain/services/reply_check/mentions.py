@@ -65,11 +65,9 @@ class ProductIndex:
 
     def __init__(self, facts: TurnFacts) -> None:
         listed = {full_name(each): each for each in facts.products}
-        ordered = (
-            replace(listed.get(line.name) or ProductFact(line.name, "", 0), price=line.price)
-            for order in facts.orders
-            for line in order.lines
-        )
+        lines = [line for order in facts.orders for line in order.lines]
+        listed = {each.name: ProductFact(each.name, "", 0) for each in lines} | listed
+        ordered = (replace(listed[e.name], price=e.price, saving=e.saving) for e in lines)
         self.products: Products = frozenset((*facts.products, *ordered))
         self._by_word: dict[str, set[ProductFact]] = {}
         for product in self.products:

@@ -62,8 +62,11 @@ class ParsedText:
         self.about = about
         self.scan = found = scan(text, currency)
         self.text = found.text
-        definite = [each for each in found.amounts if not each.is_bare]
-        self.mentions = index.find(mask(found.text, definite), about)
+        self._stocks = {each.stock for each in index.products}
+        names = index.find(found.text, about)  # "4K" is no amount in "Monitor 4K"
+        inner = [e for e in found.amounts for n in names if n.start < e.start < e.end <= n.end]
+        definite = [each for each in found.amounts if not (each.is_bare or each in inner)]
+        self.mentions = index.find(mask(found.text, definite), about) if definite else names
         named = mask(found.text, self.mentions)
         self._list_numbers = {match.start(1) for match in _LIST_NUMBER.finditer(found.text)}
         amounts = [
@@ -126,7 +129,8 @@ class ParsedText:
             return None
         is_named = any(each.start == number.end + 1 for each in self.mentions)
         is_pieces = _PIECES_AFTER.match(self.text, number.end) or (is_named and int(digits) < 5000)
-        is_stock = (match := STOCK_BEFORE.search(before)) and match["word"]
+        match = STOCK_BEFORE.search(before)
+        is_stock = match and (match["word"] or int(digits) in self._stocks)
         return Count(number.start, number.end, int(digits)) if is_stock or is_pieces else None
 
     def _counts(self) -> Iterator[Count]:

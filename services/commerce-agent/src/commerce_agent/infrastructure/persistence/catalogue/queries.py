@@ -156,7 +156,7 @@ def to_variant_row(row: Mapping[Any, Any]) -> VariantRow:
         row,
         price=Money(row["price"], row["currency"]),
         stock=row["on_hand"] - row["reserved"],
-        is_list_price=False,
+        retail_price=None,
         quantity_prices=to_quantity_prices(row),
         sale=to_sale(row),
     )

@@ -81,9 +81,7 @@ _LAST_DELETION = """
       AND conversation_id = :conversation AND received_at > moment.now - interval '5 days'
 """
 """An earlier lookup may repeat the deleted words, such as an address."""
-_LOOKUPS = f"""
-    SELECT jsonb_build_array(s.name, s.body #> '{{request,args}}', s.result, s.body -> 'known',
-                             s.body -> 'facts', ARRAY({_VALID_PASSAGES}))
+_EARLIER_STEPS = f"""
     FROM (SELECT id, started_at FROM turns
           WHERE tenant_id = :tenant AND conversation_id = :conversation AND state = 'ended'
             AND journal_removed_at IS NULL
@@ -91,12 +89,28 @@ _LOOKUPS = f"""
           ORDER BY started_at DESC LIMIT 15) AS earlier,
     LATERAL (SELECT * FROM turn_steps
              WHERE tenant_id = :tenant AND turn_id = earlier.id AND kind = 'tool' OFFSET 0) AS s
+"""  # noqa: S608 - constants
+_BLOCKS = f"""
+    SELECT text FROM (
+        SELECT block ->> 'text', earlier.started_at
+        {_EARLIER_STEPS}, jsonb_array_elements(s.body -> 'blocks') AS block
+        UNION ALL
+        (SELECT body, created_at FROM sends
+         WHERE tenant_id = :tenant AND conversation_id = :conversation AND kind = 'notice'
+         ORDER BY seq DESC LIMIT 5)) AS written (text, at)
+    WHERE text <> '' ORDER BY at DESC LIMIT 12
+"""  # noqa: S608 - constants
+_LOOKUPS = f"""
+    SELECT jsonb_build_array(s.name, s.body #> '{{request,args}}', s.result, s.body -> 'known',
+                             s.body -> 'facts', ARRAY({_VALID_PASSAGES}))
+    {_EARLIER_STEPS}
     WHERE (s.name IN ('search_knowledge', 'get_order_status', 'create_ticket')
            OR s.name IN ('quote_shipping', 'quote_total') AND strpos(s.result, '"rates"') > 0
+           OR strpos(s.result, '"if_approved"') > 0
            OR starts_with(s.result, '{{"untrusted_data"'))
       AND s.body -> 'facts' IS NOT NULL AND starts_with(s.result, '{{')
     ORDER BY earlier.started_at DESC, earlier.id DESC, s.step DESC, s.call LIMIT 8
-"""  # noqa: S608 - constants
+"""
 _THEIR_ORDERS = "FROM orders o WHERE o.tenant_id = :tenant AND o.customer_id = c.customer_id"
 _RECENT_ORDERS = f"""
     {_THEIR_ORDERS} AND o.created_at > moment.now
@@ -108,7 +122,7 @@ _HAS_RETURN = """
 BACKGROUND_SQL: Final = f"""
     jsonb_build_object(
         'categories', ARRAY({_CATEGORIES}), 'vouchers', ARRAY({_VOUCHERS}),
-        'lookups', ARRAY({_LOOKUPS}),
+        'lookups', ARRAY({_LOOKUPS}), 'blocks', ARRAY({_BLOCKS}),
         'has_basket', EXISTS (SELECT {_THEIR_ORDERS} AND o.status = 'draft'),
         'may_ask_change', EXISTS (
             SELECT {_RECENT_ORDERS} AND o.status IN ({sql_list(IN_PROGRESS_STATUSES)})
@@ -147,6 +161,7 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
         categories=(*categories[:_MAX_CATEGORIES], *("…" for _ in categories[_MAX_CATEGORIES:])),
         vouchers=tuple(islice(_usable_vouchers(row["vouchers"]), _MAX_VOUCHERS)),
         lookups=tuple(_lookups(row["lookups"], tenant)),
+        blocks=tuple(row["blocks"]),
         order_ids=frozenset(OrderId(UUID(each)) for each in order_ids),
         may_have_basket=row["has_basket"],
         has_returns=bool(row["with_returns"]),
@@ -181,6 +196,9 @@ def _lookups(rows: list[Any], tenant: Tenant) -> Iterator[Lookup]:
             place = args.get("place") or args.get("address") or "the basket's address"
             shown = {"shipping_to": place, "rates": rates}
             yield Lookup(shown=shown, known=TurnFacts(amounts=known.amounts))
+        elif data.get("if_approved"):
+            shown = {key: data[key] for key in ("order", "if_approved")}
+            yield Lookup(shown=shown, known=TurnFacts())
         elif name in custom:
             shown = {"tool": name, "arguments": args, "untrusted_data": data["untrusted_data"]}
             yield Lookup(shown=shown, known=known)
