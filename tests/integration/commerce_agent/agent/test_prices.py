@@ -26,7 +26,7 @@ async def test_only_a_reseller_is_quoted_the_reseller_price(open_shop: OpenShop)
 
         assert await ask(chat_env, "es kopi susu berapa?") == [theirs]
         variant = results(model.calls[-1])[-1]["products"][0]["variants"][0]
-        assert (variant["price"], variant["is_their_reseller_price"]) == ("Rp20.000", True)
+        assert (variant["price"], variant["regular_price"]) == ("Rp20.000", "Rp25.000")
         assert await ask(chat_env, "berapa tadi?") == [theirs]
 
         other = await ask(chat_env, "es kopi susu berapa?", chat="6281200000999@c.us")

@@ -96,6 +96,18 @@ async def test_the_model_knows_the_name_the_categories_and_an_unpaid_order(chat)
     assert await chat.say("diskon?", says("Harganya Rp5.000."), OK) == OK.text
 
 
+async def test_both_checks_know_the_blocks_that_were_sent_but_not_the_models_words(chat):
+    await chat.say("halo", says("Halo, ada bonus stiker."))
+    await chat.place()
+
+    await chat.say("tadi gimana?", says("Sudah kami catat, ada bonus stiker."))
+
+    facts = orjson.loads(chat.model.checks[-1][-1].content)["facts"]
+    [block] = facts["sent_earlier"]
+    assert "sudah kami catat" in block
+    assert "stiker" not in str(facts)
+
+
 async def test_only_public_or_stated_vouchers_are_offered_and_applied(chat):
     await add_voucher(chat, "UMUM", public=True)
     await add_voucher(chat, "LEWAT", public=True, ends_at=utc_now() - timedelta(days=1))
@@ -150,8 +162,8 @@ async def test_the_checking_model_knows_the_order_terms_that_the_agent_saw(chat)
     await chat.say("berapa lama tadi?", terms)
 
     for _, request in chat.model.checks[-2:]:
-        assert "minimum_order:6" in request.text
-        assert "ready_in_days:14" in request.text
+        assert '"minimum_order":6' in request.text
+        assert '"ready_in_days":14' in request.text
 
 
 async def test_both_models_are_told_that_no_restock_message_is_sent(chat):
@@ -168,4 +180,4 @@ async def test_the_checking_model_gets_the_count_that_a_draft_states(chat):
 
     await chat.say("ada berapa?", search, says("Dress Laras Navy M stoknya 17, Kak."))
 
-    assert '"Navy / M":17' in chat.model.checks[-1][-1].text
+    assert "Navy / M,Rp189.000,stock:17" in chat.model.checks[-1][-1].text

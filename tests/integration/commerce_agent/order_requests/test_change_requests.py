@@ -1,5 +1,7 @@
 """A customer asks in the chat to change a paid order, or names a dropshipper as the sender."""
 
+import json
+
 import pytest
 
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
@@ -73,6 +75,23 @@ async def test_wishes_add_up_to_one_request_and_change_nothing(shop_chat, staff)
     await shop_chat.settle()
     await shop_chat.say("kenapa?", OK)
     assert shop_chat.shop_data["their_orders"][0]["change_request"] == "declined Sudah dikemas"
+
+
+async def test_a_request_gives_its_price_to_this_reply_and_to_later_ones(shop_chat, staff):
+    order = await staff.placed({M: 3})
+    await transfer(staff.shop, order, order.total.amount)
+    await shop_chat.settle()
+    total = f"Rp{order.total.amount - 378_000:,}".replace(",", ".")
+    true = says(f"Kalau disetujui, totalnya jadi {total} dan kelebihannya Rp378.000.")
+    fewer = request(items=[{"product": "p1b", "quantity": 1}])
+
+    assert true.text in await shop_chat.say("jadi 1 saja", SEARCH, fewer, true)
+    assert await shop_chat.say("berapa tadi?", says("Totalnya Rp1.000."), true) == true.text
+
+    facts = json.loads(shop_chat.model.checks[-1][1].text)["facts"]
+    assert facts["orders"][order.number]["delivery"]["method"] == order.delivery.method
+    assert "'costs_less': 'Rp378.000'" in str(facts["lookups"])
+    assert (await fresh(staff.shop, order)).total == order.total
 
 
 async def test_a_request_needs_one_order_in_the_shop_and_the_customers_words(shop_chat, staff):

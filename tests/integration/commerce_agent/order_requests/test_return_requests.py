@@ -99,6 +99,17 @@ async def test_a_request_that_cannot_be_right_is_not_stored(shop_chat, staff):
     assert [each.order_id for each in await returns(staff)] == [second.id]
 
 
+async def test_a_list_names_the_items_and_a_return_gives_its_value(shop_chat, staff):
+    await staff.shipped({M: 1})
+    await shop_chat.settle()
+    await shop_chat.say("pesananku", asks(("get_order_status", {"list_all": True})), OK)
+    assert "1 x Dress Laras Navy / M" in shop_chat.model.calls[-1][-1].text
+
+    await shop_chat.say("mau retur", STATUS, request(items=[ITEM]), OK)
+
+    assert '"if_approved":{"costs_less":"Rp189.000"}' in shop_chat.model.checks[-1][1].text
+
+
 async def test_the_agent_and_the_checks_know_how_a_return_stands(shop_chat, staff):
     await staff.shop.orders.deliver(staff.tenant, (await staff.shipped({M: 1})).id)
     await shop_chat.settle()

@@ -420,10 +420,12 @@ def test_the_shops_own_texts_may_be_repeated() -> None:
 def test_a_products_name_may_sound_like_a_claim():
     facts = product(stock=5, name="Paket Hemat 2") | product(stock=5, name="Kopi 1001 Malam")
     assert refused("Paket Hemat 2 dan Kopi 1001 Malam masih ada, Kak", facts) == []
+    assert refused("Pulsa 50rb harganya Rp52.000", product(52_000, name="Pulsa 50rb")) == []
+    assert refused("Harganya 50rb", product(52_000, name="Pulsa 50rb")) != []
 
 
 @pytest.mark.parametrize(
-    "name", ["Kopi Rp1", "Kopi www.evil.com", "Kopi 081234567890", "Kopi 1rb", "Promo @murah_id"]
+    "name", ["Kopi Rp1", "Kopi www.evil.com", "Kopi 081234567890", "Promo @murah_id"]
 )
 def test_an_amount_link_or_number_in_a_products_name_is_still_refused(name):
     assert refused(f"{name} masih ada, Kak", product(stock=5, name=name)) != []
@@ -637,6 +639,7 @@ def test_a_note_may_carry_ordinary_text():
         ("shops", 160, 0, 0),
         ("more_shops", 69, 1, 0),
         ("trades", 368, 7, 0),
+        ("shared_facts", 71, 0, 0),
     ],
 )
 def test_the_corpus_is_judged_no_worse_than_measured(part, size, blocked, sent) -> None:

@@ -242,8 +242,8 @@ async def test_the_prompt_shows_the_named_product_by_its_axes_and_what_tools_did
     assert list(facts["products"]) == ["Gamis Aluna", "Gamis Zahra"]
     assert facts["other_products"] == ["Gamis Kirana"]
     aluna = facts["products"]["Gamis Aluna"]
-    assert aluna["variants"] == "Hitam|Sage|Mocca|Navy|Maroon x S|M|L|XL|XXL"
-    assert (aluna["sold_out"], aluna["price"]) == (["Sage / L"], "25000")
+    assert [len(each) for each in aluna["axes"].values()] == [5, 5]
+    assert (aluna["sold_out"], aluna["price"]) == (["Sage / L"], "Rp25.000")
     assert facts["done"] == ["search_products {'query':'gamis'}: ok"]
     assert len(instructions.text + data.text) / 4 < 470
 
@@ -259,8 +259,19 @@ async def test_the_prompt_has_the_earlier_lookups_that_bear_on_the_draft() -> No
     shop = checked_shop("Bisa tukar dalam tiga hari.", replaced={SALE_OVERVIEW: overview})
     await shop.run(shop.journal("berapa lama tadi?"))
     facts = orjson.loads(shop.model.checks[0][1].content)["facts"]
-    assert (facts["knowledge"], facts["looked_up_earlier"]) == ([passages[0]], [rates])
-    assert (facts["categories"], facts["done"]) == (["Gamis"], "nothing")
+    assert (facts["knowledge"], facts["done"]) == ([passages[0]], "nothing")
+    assert facts["lookups"] == [{"categories": ["Gamis"], "looked_up_earlier": [rates]}]
+
+
+async def test_a_new_field_of_a_result_reaches_both_checks() -> None:
+    async def tool(context: AgentContext) -> ToolOutcome:
+        return ToolOutcome(result=as_result({"loyalty": {"credit": "Rp7.300", "note": "Rp9.100"}}))
+
+    true = "Saldo Kakak Rp7.300."
+    shop = checked_shop(asks((PROFILE, {})), "Saldo Rp9.100.", true, replaced={PROFILE: tool})
+    assert (await shop.run(shop.journal("saldo?"))).text == true
+    [[_, data]] = shop.model.checks
+    assert '"credit":"Rp7.300"' in data.text
 
 
 async def test_a_check_waits_while_another_chat_probes_the_recovering_model() -> None:

@@ -172,9 +172,8 @@ class OrderRequestTools:
 
         def acknowledge(saved: Return) -> ToolOutcome:
             text = texts.return_requested_text(saved, target, policy, context.language)
-            return _acknowledged(
-                context, target, f"return {saved.id.hex[-4:]}", text, if_approved=prices
-            )
+            name = f"return {saved.id.hex[-4:]}"
+            return _acknowledged(context, target, name, text, if_approved=prices)
 
         await ReturnService(self.uow).request(
             context.tenant_id,

@@ -1,5 +1,6 @@
 """The checking model's prompt about a draft: short instructions and the facts that bear on it."""
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
@@ -60,16 +61,16 @@ def check_messages(
     topics = [" ".join((draft, *customer[-1:])), *reversed(facts.customer)]
     cards: dict[str, dict[str, Any]] = {"products": {}, "orders": {}}
     results = _without_cards(facts.read_results(), cards)
-    names = list(dict.fromkeys(each.name for each in facts.products))
-    named = _named(names, topics)
+    about = {each.name: each.description[:_MAX_TEXT_LENGTH] for each in facts.products}
+    named = _named(list(about), topics)
+    for name in named:  # a result may have only the start of a description, or no card at all
+        bare = {"variants": [each for each in facts.products if each.name == name]}
+        cards["products"].setdefault(name, bare)["description"] = about[name]
     known = {
         "shop": list(dict.fromkeys(filter(None, facts.shop))),
         "knowledge": list(dict.fromkeys(facts.knowledge)),
-        "products": {
-            name: cards["products"].get(name) or [e for e in facts.products if e.name == name]
-            for name in named
-        },
-        "other_products": [name for name in names if name not in named],
+        "products": {name: cards["products"][name] for name in named},
+        "other_products": [name for name in about if name not in named],
         "orders": {
             key: cards["orders"].get(key, {}) | {"status": _STATES.get(each.status, each.status)}
             for each in facts.orders
@@ -125,6 +126,8 @@ def _without_cards(data: Any, cards: dict[str, dict[str, Any]]) -> Any:
     parts = ((key, _without_cards(each, cards)) for key, each in data.items() if key not in skipped)
     rest = {key: each for key, each in parts if each not in (None, "", [], {})}
     if "variants" in data and "name" in rest:
+        rows = (as_result(each)[1:-1] for each in rest.get("variants", ()))
+        rest["variants"] = [re.sub('"name":|"price":|"', "", each) for each in rows]  # fewer tokens
         cards["products"].setdefault(rest.pop("name"), {}).update(rest)
     elif "number" in rest and "status" in rest:
         cards["orders"].setdefault(rest.pop("number"), {}).update(rest)

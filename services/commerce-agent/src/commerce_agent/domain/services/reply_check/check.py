@@ -46,7 +46,7 @@ _DIRECTS = words(
 """Words that present a number as the shop's, or as a place to send money."""
 _ADDRESS = words(r"jl | jalan | blok | block | alamat\w* | address | unit | \w*antar | \w*kirim")
 _CODES = (FactKind.ORDER_NUMBER, FactKind.PRODUCT_CODE)
-_UNSOURCED = re.compile("error(?! voucher)|name|description|delivery|arguments")
+_UNSOURCED = re.compile("error(?! voucher)|name|description|delivery")
 _ACCOUNT_DIGITS = 8
 _REASONS = {
     FactKind.URL: "no tool or text of the shop gave this link",

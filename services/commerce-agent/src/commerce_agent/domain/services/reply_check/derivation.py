@@ -40,7 +40,9 @@ from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, 
 
 TOTALS = frozenset({AmountRole.TOTAL, AmountRole.SUBTOTAL})
 _MAX_SUMS = 5000
-_TYPED = re.compile(r"\b(?:\w*price\w*|amount|(?:sub)?total|rates|options|vouchers|description)\b")
+_TYPED = re.compile(
+    r"\b(?:\w*price\w*|amount|(?:sub)?total|rates|options|vouchers|description|name)\b"
+)
 """The fields of results whose amounts have facts of their own."""
 _CAP = words(r"maks\w* | max\w* | hingga | s[./]d | paling\s\w+ | up\sto | at\smost | capped")
 _ADDED = words(r"pajak\w* | ppn | pb1 | biaya\w* | tambah\w* | tax | vat | fee | \w*charge | extra")

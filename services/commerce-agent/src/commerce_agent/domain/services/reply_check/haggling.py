@@ -48,7 +48,8 @@ class CustomerAmounts:
         """Read "buat Kakak 300 ya" as "300rb" if that is a little below a known price."""
         ends = [each.end for each in reply.counts if self._is_price(reply, each)]
         bare = (each for each in reply.amounts if len(each.value) <= 3)
-        ends += [each.end for each in bare if re.fullmatch(r"\d{2,3}", reply.quote(each))]
+        short = [each.end for each in bare if re.fullmatch(r"\d{2,3}", reply.quote(each))]
+        ends += short if short and any(map(self._is_offer, self.values)) else []
         if not (ends and self._evidence.currency == "IDR"):
             return reply
         text = reply.text

@@ -64,7 +64,8 @@ class ParsedText:
         self.text = found.text
         self._stocks = {each.stock for each in index.products}
         names = index.find(found.text, about)  # "4K" is no amount in "Monitor 4K"
-        inner = [e for e in found.amounts for n in names if n.start < e.start < e.end <= n.end]
+        digits = (each for each in found.amounts if found.text[each.start].isdigit())
+        inner = [e for e in digits for n in names if n.start < e.start < e.end <= n.end]
         definite = [each for each in found.amounts if not (each.is_bare or each in inner)]
         self.mentions = index.find(mask(found.text, definite), about) if definite else names
         named = mask(found.text, self.mentions)
