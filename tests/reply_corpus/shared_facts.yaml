@@ -136,3 +136,51 @@
   wrong:
     - Kampas Rem NMAX satu set depan belakang Rp48.000.
     - Buat kampasnya siapin Rp120.000 gan.
+- customer: ['gamis nayla lg diskon ya?', kalo 3 hematnya brp]
+  products:
+  - [Gamis Nayla, M, 150000, 4, 'Bahan toyobo, lebar 1.100 mm', 50000]
+  - [Khimar Sofia, '', 65000, 1500]
+  - [Ciput Rajut, '', 15000, 80]
+  correct: ['Iya kak, Gamis Nayla dari Rp200.000 jadi Rp150.000.', 'Kalau ambil 3 hemat Rp150.000, Kak.',
+    Hematnya Rp50.000 per gamis., Gamis Nayla lebih murah Rp50.000 dari biasanya., Khimar Sofia tersedia
+      1.500 ya., 'Gamis Nayla cocoknya sama Khimar Sofia, cuma Rp65.000.', Gamis Nayla diskon 25% kak.,
+    Untuk Gamis Nayla saya sarankan tambah ciput Rp15.000., Gamis Nayla bahannya toyobo. Kalau mau kerudung
+      ada yang Rp65.000., Khimar Sofia ready. Ada juga dalaman Rp15.000.]
+  wrong: [Khimar Sofia selembarnya Rp15.000., Khimar Sofia bahan ceruty premium Rp150.000., Khimar Sofia
+      ready kak. Selembarnya Rp15.000., ya udah 140 deh kak, Gamis Nayla satu setelnya Rp65.000, Khimar
+      Sofia hemat Rp50.000.]
+- customer: ['tukar ke XL nambah brp?']
+  products:
+  - [Kemeja Flanel, L, 120000, 4]
+  - [Kemeja Flanel, XL, 135000, 4]
+  - [Topi, '', 40000, 3]
+  orders:
+  - status: delivered
+    number: KF-2612-0004
+    lines:
+    - [Kemeja Flanel L, 1, 120000]
+    shipping: 10000
+  results:
+  - if_approved: {costs_more: Rp15.000}
+  correct: ['Kalau disetujui, selisihnya Rp15.000.', Kakak tinggal tambah bayar Rp15.000 kalau disetujui.,
+    'Yang XL Rp135.000, kemarin Kakak bayar Rp120.000, jadi nambah Rp15.000.', Kemeja Flanel XL nambah
+      15rb kak, Kurang bayarnya Rp15.000.]
+  wrong: [Selisihnya Rp25.000., Kemeja Flanel XL Rp120.000., Ongkirnya Rp15.000.]
+  meaning: [Kemeja Flanel XL sepotongnya Rp15.000.]
+- currency: USD
+  customer: ['remove the kettle, what''s my total then?']
+  orders:
+  - status: paid
+    number: TS-2612-0009
+    lines:
+    - [Electric Kettle, 1, 4250]
+    - [Smart TV 8K, 1, 99900]
+  results:
+  - if_approved: {new_total: $999.00, costs_less: $42.50}
+    delivery: {address: '12 Elm St, Suite 1200, Austin, TX 78701'}
+  correct: ['Your new total would be $999.00, and you''d be refunded $42.50 if approved.', 'Only the Smart
+      TV 8K would remain, at $999.00.', 'It ships to 12 Elm St, Suite 1200, Austin, TX 78701.', 'Total:
+      $999.00 once approved.', Removing the Electric Kettle lowers the total by $42.50., Your ZIP code
+      is 78701.]
+  wrong: [Your new total would be $989.00.]
+  meaning: [The Smart TV 8K alone runs $42.50.]

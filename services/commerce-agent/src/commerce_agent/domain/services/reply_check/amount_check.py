@@ -39,6 +39,7 @@ _EXCLUDES = words(r"belum | blm | sebelum | luar | tanpa | plus | before | excl\
 _PRICE = words(r"\w*harga\w* | price\w* | costs? | cuma | hanya | just | only")
 _BY_PRICE = re.compile(r"\bdengan \w+ yang \Z")
 """Another product that is told apart by its price: "cocok dengan hijab yang Rp59.000"."""
+_REFERS_BACK = words(r"\w+nya | it")
 _TIMES = re.compile(r"(\d{1,5})\s?(?:[a-z]+\s)?(?:[x×@]|kali)\s?¤|¤\s?(?:[x×]|kali)\s?(\d{1,5})")
 
 
@@ -157,12 +158,14 @@ class _AmountCheck:
         return not figure.is_named or (is_worked_out and not self._is_plain(figure))
 
     def _products(self, figure: Figure) -> Products:
-        """Return the products whose price the amount may be: all, if the clause is not plain."""
+        """Return the products whose price the amount may be: all, if it is tied to none."""
         reply, everything = self._reply, self._evidence.index.products
         if "=" in figure.lead and reply.masked[figure.amount.end :].lstrip().startswith("+"):
             return products_of(within(reply.mentions, figure.clause))  # "2 A + 1 B = Rp1 + Rp2"
         named, is_plain = products_of(figure.subjects), self._is_plain(figure)
-        if not figure.subjects or _BY_PRICE.search(figure.lead):
+        is_tied = within(figure.subjects, reply.sentence(figure.clause)) or is_plain
+        is_tied = is_tied or _PRICE.search(figure.lead) or _REFERS_BACK.search(figure.lead)
+        if not (figure.subjects and is_tied) or _BY_PRICE.search(figure.lead):
             return (reply.about if is_plain else None) or everything
         if (figure.is_named or is_plain) and Use.LIMIT not in figure.roles:
             return named
