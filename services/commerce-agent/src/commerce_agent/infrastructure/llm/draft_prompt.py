@@ -126,15 +126,13 @@ def _without_cards(data: Any, cards: dict[str, dict[str, Any]]) -> Any:
     parts = ((key, _without_cards(each, cards)) for key, each in data.items() if key not in skipped)
     rest = {key: each for key, each in parts if each not in (None, "", [], {})}
     if "variants" in data and "name" in rest:
-        rows = (as_result(each)[1:-1] for each in rest.get("variants", ()))
-        rest["variants"] = [re.sub('"name":|"price":|"', "", each) for each in rows]  # fewer tokens
         cards["products"].setdefault(rest.pop("name"), {}).update(rest)
     elif "number" in rest and "status" in rest:
         cards["orders"].setdefault(rest.pop("number"), {}).update(rest)
     elif "lines" in data:
         cards["orders"]["basket"] = rest
-    else:
-        return rest
+    else:  # a variant or a line takes fewer tokens as text
+        return re.sub('"name":|"price":|"', "", as_result(rest)[1:-1]) if "price" in rest else rest
     return None
 
 
