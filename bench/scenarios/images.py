@@ -88,6 +88,11 @@ def trials(files: Sequence[Path], size: int, rng: Random) -> Iterator[Trial]:
             yield "absent", screenshots.screenshot(_open(file), rng), set()
         for file in rng.sample(own, size // 40):
             yield "thumbnail", screenshots.thumbnail(_open(file), rng), {file.stem}
+        for file in own[-(size // 40) :]:
+            gains = Random(file.stem).choice([(0.65,) * 3, (1.25,) * 3, (1.12, 1, 0.85)])
+            levels = [min(255, round(level * gain)) for gain in gains for level in range(256)]
+            image = screenshots.screenshot(_open(file).point(levels), Random(file.stem))
+            yield "filtered", image, {file.stem}
         for _ in range(size // 100):
             four = rng.sample(own, 4)
             image = screenshots.collage([_open(file) for file in four], rng)

@@ -1,8 +1,10 @@
 """Finding a shop's products in a customer's image, and keeping the photos' features current."""
 
 import asyncio
+from io import BytesIO
 
 import pytest
+from PIL import Image
 
 from commerce_agent.application.tasks import INDEX_IMAGES_TASK
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
@@ -18,7 +20,7 @@ from shared.messaging.consume import consume
 from shared.messaging.platform import open_queue
 from shared.messaging.port import Queue, Route
 from shared.messaging.waker import open_waker
-from tests.support.images import product_photo, screenshot_of
+from tests.support.images import jpeg_of, product_photo, screenshot_of
 from tests.support.rows import a_tenant
 from tests.support.until_idle import UNHURRIED, UntilIdle
 
@@ -91,6 +93,9 @@ async def test_a_photo_is_found_at_once_with_its_variant(boutique):
     [shown] = await boutique.matcher.match(boutique.id, screenshot_of(photos["Sage"]))
 
     assert (shown.name, shown.variant_ids) == ("Aluna (Sage)", (product.variants[1].id,))
+    with Image.open(BytesIO(screenshot_of(photos["Sage"]))) as screenshot:
+        dimmed = jpeg_of(screenshot.point(lambda level: level * 0.65))
+    assert await boutique.matcher.match(boutique.id, dimmed) == [shown]
     [both] = await boutique.matcher.match(boutique.id, screenshot_of(*photos.values()))
     assert both.variant_ids == tuple(each.id for each in product.variants)
     assert await boutique.names_in(product_photo(2)) == []

@@ -17,6 +17,7 @@ _PHOTO_SIDE, _PHOTO_KEYPOINTS, _THUMBNAIL_SCALE = 400, 500, 0.2  # a change outd
 _IMAGE_SIDE, _IMAGE_KEYPOINTS = 700, 2500
 _MAX_CANDIDATES, _MAX_DIFFERENT_BITS, _MIN_INLIERS = 24, 44, 5
 _MIN_SCORE, _MIN_VISIBLE, _MIN_DIFFERENT_AREA = 0.6, 0.3, 0.02  # shares of a photo
+_MAX_GAIN, _MIN_FILTERED_SCORE = 1.8, 0.8  # for a second try, if nothing matches as it is
 _MAX_ERROR, _MIN_DIFFERENCE = 24, 14  # levels of colour: of the image, and between two photos
 
 
@@ -55,8 +56,11 @@ class PhotoSearch:
     def paths(self) -> list[str]:
         """Return the photos that the image contains, best first."""
         placed = {path: at for _, path, data in self._candidates if (at := self._place(*data))}
-        scores = [(self._score(*at, list(placed.values())), path) for path, at in placed.items()]
-        return [path for score, path in sorted(scores, reverse=True) if score >= _MIN_SCORE]
+        for max_gain, lowest in ((1, _MIN_SCORE), (_MAX_GAIN, _MIN_FILTERED_SCORE)):
+            scores = {p: self._score(*at, [*placed.values()], max_gain) for p, at in placed.items()}
+            if found := [path for path in scores if scores[path] >= lowest]:
+                return sorted(found, key=lambda path: -scores[path])
+        return []
 
     def _pairs(self, keypoints: Array) -> Array:
         """Pair the indexes of these keypoints and similar ones of ours, by multi-index hashing."""
@@ -82,10 +86,13 @@ class PhotoSearch:
             return None
         return _read(thumbnail), np.vstack([matrix, (0, 0, 1)])
 
-    def _score(self, thumbnail: Array, matrix: Array, rivals: list[tuple[Array, Array]]) -> float:
+    def _score(
+        self, thumbnail: Array, matrix: Array, rivals: list[tuple[Array, Array]], max_gain: float
+    ) -> float:
         """Return the share shown unchanged of a photo's edges, or of where a rival differs.
 
-        The centre counts most, because the product is there and a crop takes the margins.
+        The centre counts most, because the product is there and a crop takes the margins. Each
+        colour channel is first corrected by a factor of up to ``max_gain``, which undoes a filter.
         """
         own, _ = _warp(thumbnail, np.eye(3), thumbnail)
         image, visible = _warp(self._pixels, matrix, own)
@@ -93,7 +100,8 @@ class PhotoSearch:
         edges = cv2.morphologyEx(own, cv2.MORPH_GRADIENT, np.ones((3, 3))).max(axis=2) * weights
         if visible.mean() < _MIN_VISIBLE or not edges.any():
             return 0
-        error = np.abs(image - own).max(axis=2)
+        gain = np.median(((own + 1) / (image + 1))[visible], axis=0).clip(1 / max_gain, max_gain)
+        error = np.abs(image * gain - own).max(axis=2)
         score = np.average(error < _MAX_ERROR, weights=edges)
         for rival, its_matrix in rivals if score >= _MIN_SCORE else ():
             other, overlap = _warp(rival, np.linalg.inv(its_matrix) @ matrix, own)
