@@ -11,6 +11,7 @@ from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage
 from commerce_agent.application.agent_tools.context import ToolOutcome, as_result
 from commerce_agent.application.agent_tools.variants import Interest
 from commerce_agent.application.ports.turns.shop_agent import JournalStep, ToolResultStep, Turn
+from commerce_agent.domain.services.reply_check.vocabulary import is_filler
 from commerce_agent.domain.value_objects.custom_tool import PREFIX
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, TurnFacts
@@ -81,7 +82,8 @@ def check_messages(
         **(more or {}),
     }
     said, given = Interest.of(draft, as_result(known)).texts
-    known["sent_earlier"] = _best(facts.blocks, Interest([said - given]), _EARLIER_BLOCKS)
+    missing = frozenset(word for word in said - given if not is_filler(word))
+    known["sent_earlier"] = _best(facts.blocks, Interest([missing]), _EARLIER_BLOCKS)
     data = {
         "facts": {name: value for name, value in known.items() if value},
         "customer": customer,

@@ -163,8 +163,8 @@ class _AmountCheck:
         if "=" in figure.lead and reply.masked[figure.amount.end :].lstrip().startswith("+"):
             return products_of(within(reply.mentions, figure.clause))  # "2 A + 1 B = Rp1 + Rp2"
         named, is_plain = products_of(figure.subjects), self._is_plain(figure)
-        is_tied = within(figure.subjects, reply.sentence(figure.clause)) or is_plain
-        is_tied = is_tied or _PRICE.search(figure.lead) or _REFERS_BACK.search(figure.lead)
+        is_near = within(figure.subjects, reply.sentence(figure.clause)) or is_plain
+        is_tied = is_near or _PRICE.search(figure.lead) or _REFERS_BACK.search(figure.lead)
         if not (figure.subjects and is_tied) or _BY_PRICE.search(figure.lead):
             return (reply.about if is_plain else None) or everything
         if (figure.is_named or is_plain) and Use.LIMIT not in figure.roles:
