@@ -22,6 +22,7 @@ SCENARIOS = {
     "console": "bench.scenarios.console:Console",
     "catalogue": "bench.scenarios.catalogue:Catalogue",
     "search": "bench.scenarios.search:Search",
+    "addresses": "bench.scenarios.addresses:Addresses",
     "storefront": "bench.scenarios.storefront:Storefront",
     "knowledge": "bench.scenarios.knowledge:Knowledge",
     "images": "bench.scenarios.images:Images",

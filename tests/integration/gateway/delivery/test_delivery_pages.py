@@ -29,7 +29,10 @@ async def test_an_owner_sets_the_area_a_zone_couriers_and_times(http, orders_api
     for part, form in (("area", area), ("zone", zone), ("couriers", COURIERS), ("times", times)):
         assert (await post(part, form)).status_code == 204
 
+    offered = await http.get(f"{PAGE}/places?name=kab.+deli", headers=owner)
+    assert offered.json()[0] == "Kabupaten Deli Serdang"
     page = await text_of(http, SHIPPING, owner | INDONESIAN)
+    assert "Kota Surabaya" in page
     assert ("A&amp;B &lt;i&gt;" in page, "Rp8.000" in page, KEY in page) == (True, True, False)
     assert "401xx" in await text_of(http, f"{PAGE}/zone?name=A%26B+%3Ci%3E", owner)
     assert "JNE Reguler" in (await post("try", {"address": "Surabaya", "grams": "1000"})).text

@@ -2,7 +2,9 @@
 
 import pytest
 
+from bench.scenarios import addresses as generated
 from commerce_agent.domain.services.delivery.places import find_places, is_place_only, split_places
+from commerce_agent.domain.services.delivery.regions import Level, children
 from commerce_agent.domain.services.delivery.rules import (
     AmbiguousPlace,
     Area,
@@ -40,8 +42,21 @@ JAYAPURA = ["Kabupaten Jayapura", "Kota Jayapura"]
         ("Kec. 4 Koto, Agam", ["IV Koto, Kabupaten Agam"]),
         ("Jl. Kelapa 2 Coblong", ["Coblong, Kota Bandung"]),
         ("Mawar 4 Lawang, Malang", ["Lawang, Kabupaten Malang"]),
-        ("Buah Batu, Bandung", ["Buahbatu, Kota Bandung"]),
-        ("Sukasari, Bandung", ["Sukasari, Kota Bandung"]),
+        ("Buah Batu, Kota Bandung", ["Buahbatu, Kota Bandung"]),
+        ("Sukasari, Kota Bandung", ["Sukasari, Kota Bandung"]),
+        (
+            "Sukasari, Bandung",
+            ["Sukasari, Pameungpeuk, Kabupaten Bandung", "Sukasari, Kota Bandung"],
+        ),
+        ("kp. rawa bebek rt 3/8 kotabaru bekasi barat", ["Kotabaru, Bekasi Barat, Kota Bekasi"]),
+        ("Manggarai, Tebet", ["Manggarai, Tebet, Kota Jakarta Selatan"]),
+        ("Jl. Cempaka 7 Kranji Bekasi Barat", ["Kranji, Bekasi Barat, Kota Bekasi"]),
+        ("Jl. Mawar 1, Kota Padang", ["Kota Padang"]),
+        (
+            "Jl. Mawar 1, Cikarang Utara, Kota Bekasi",
+            ["Cikarang Utara, Kabupaten Bekasi", "Kota Bekasi"],
+        ),
+        ("Cikarang Utara, Kota Bekasi, Kabupaten Bekasi", ["Cikarang Utara, Kabupaten Bekasi"]),
         ("Lembang, Bandung", ["Lembang, Kabupaten Bandung Barat"]),
         ("Kec. Bandung, Tulungagung", ["Bandung, Kabupaten Tulungagung"]),
         ("Jl. Riau 5 Bandung 40115", ["Bandung Wetan, Kota Bandung"]),
@@ -75,11 +90,44 @@ def test_an_address_means_the_regions_it_names_and_not_its_street(address, place
         (["401xx"], "Coblong", Coverage.INSIDE),
         (["40135"], "Coblong", Coverage.UNCLEAR),
         (["40135"], "Cimahi", Coverage.OUTSIDE),
+        (["Deli Serdang"], "Jl. Mawar 1, Tanjung Morawa, Deli Serdang", Coverage.INSIDE),
+        (["Kubu Raya"], "Jl. Mawar 1, Kec. Sungai Raya, Kabupaten Kubu Raya", Coverage.INSIDE),
+        (["Tambun Selatan, Bekasi"], "Jatimulya, Tambun Selatan, Bekasi 17510", Coverage.INSIDE),
+        (["Bengkulu"], "Jl. Mawar 1, Kota Padang", Coverage.OUTSIDE),
+        (
+            ["Kota Padang Panjang"],
+            "Kec. Padang Panjang Barat, Kota Padang Panjang",
+            Coverage.INSIDE,
+        ),
     ],
 )
 def test_an_area_decides_only_when_the_address_says_enough(entries, address, coverage):
     delivery = Delivery(method=DeliveryMethod.SHIPPING, address=address)
     assert Area.parse(entries).match(delivery) is coverage
+
+
+def test_generated_addresses_get_their_own_fee_or_a_question():
+    def outcomes(styles):
+        addresses = (each for style in styles for each in generated.generate(style, 15, seed=1))
+        return [generated.outcome(*each, Level.DISTRICT) for each in addresses]
+
+    full = outcomes(generated.WITH_DISTRICT_AND_CITY)
+
+    assert "wrong" not in (*full, *outcomes(generated.PARTIAL))
+    assert full.count("asked") <= 0.05 * len(full)
+
+
+def test_every_city_and_district_works_as_a_zone():
+    regions = [each for city in generated.cities() for each in (city, *children(city))]
+    assert [each.label for each in regions if not generated.works_as_zone(each)] == []
+
+
+def test_an_area_is_stored_with_official_names():
+    assert Area(
+        cities=("bandung", "Sukasari, Bandung"), postal_codes=("401xx",)
+    ).official() == Area(
+        cities=tuple(BANDUNG), districts=("Sukasari, Kota Bandung",), postal_codes=("401xx",)
+    )
 
 
 def test_entries_are_sorted_by_kind():

@@ -105,6 +105,7 @@ def test_the_home_city_is_added_only_where_nothing_speaks_against_it(
     ("old", "new", "address"),
     [
         ("Jl. Riau 5, Bandung", "Kota Bandung", "Jl. Riau 5, Bandung, Kota Bandung"),
+        ("Jl. Riau 5, Kahu, Bone", "kahu", "Jl. Riau 5, Kahu, Bone, Kec. kahu"),
         ("Jl. Riau 5", "40115", "Jl. Riau 5, 40115"),
         ("Surabaya", "Jl. Darmo 5", "Jl. Darmo 5, Surabaya"),
         ("Jl. Riau 5, Bandung", "Surabaya", "Surabaya"),

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from commerce_agent.application.agent_tools.addresses import checked_address
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.services.customers.customer_service import CustomerService
@@ -41,15 +42,16 @@ class CustomerTools:
         """Save the details that the customer gave about themselves.
 
         Raises:
-            BadText, UnknownLanguage, UnsafeFreeText: nothing was changed.
+            BadText, UnknownLanguage, UnsafeFreeText, AddressFragment: nothing was changed.
             Fenced: the worker has lost the conversation's lease.
         """
+        old = address and (await self.customers.get(context.tenant_id, context.customer_id)).address
         result = await self.customers.update_profile(
             context.tenant_id,
             context.customer_id,
             name=validate_free_text(context, name) if name else name,
             language=language,
-            address=validate_free_text(context, address) if address else address,
+            address=address and checked_address(context, address, old or "", ()),
             note=note,
             effect=context.effect(),
         )

@@ -54,7 +54,7 @@ from commerce_agent.domain.value_objects.replies import (
 from shared.kernel.errors import DomainError
 
 SHIPPING_BLOCK: Final = "shipping"
-_MAX_NAMED_PLACES: Final = 8
+_MAX_NAMED_PLACES: Final = 10
 _ADVICE: Final = {
     "service_unclear": "The block asks which courier. Pass their answer to quote_total as courier.",
     "place_unclear": "The block asks where it is. Call again with their answer added.",

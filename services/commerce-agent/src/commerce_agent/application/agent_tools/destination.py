@@ -4,6 +4,7 @@ import re
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from commerce_agent.application.agent_tools import addresses
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.free_text import (
     UnsafeFreeText,
@@ -14,7 +15,6 @@ from commerce_agent.application.ports.inbound import LocationFinder, MapLinkReso
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.order import Order, OrderIncomplete
 from commerce_agent.domain.services.customer_texts.orders import point_text
-from commerce_agent.domain.services.delivery.places import complete_address
 from commerce_agent.domain.services.delivery.schedule import (
     TimeNotAvailable,
     check_time,
@@ -53,13 +53,14 @@ class DeliveryResolver:
         Recipient, time and quote are kept. Makes network calls to resolve short map links.
 
         Raises:
-            UnsafeFreeText: the model made up part of the address.
+            UnsafeFreeText, AddressFragment: the model made up or left out part of the address.
             OrderIncomplete: the order is to be shipped but has no address.
         """
         found = await self._destination(context, before, method, address)
         if found is None or before is None:
             return found
-        return replace(before, method=found.method, address=found.address, location=found.location)
+        moved = replace(before, method=found.method, address=found.address, location=found.location)
+        return moved if moved.address == before.address else replace(moved, region="")
 
     async def _destination(
         self,
@@ -76,32 +77,40 @@ class DeliveryResolver:
         is_pick_up = before is not None and before.method is DeliveryMethod.PICK_UP
         if method is None and address is None and is_pick_up:
             return before
-        shared = await self.places.latest(context.tenant_id, context.conversation_id)
+        text, last = old, context.last_delivery
+        if address:
+            stored = (await self._profile_address(context), last.address if last else "")
+            text = addresses.checked_address(context, address, old, stored)
+        shared, point = await self._pin(context, text, before)
         if method is None and address is None and before is None and shared is None:
             return None
-        text = validate_free_text(context, address) if address else old
-        if address and context.delivery.needs_place:
-            text = complete_address(old, text)
-        point = await self._point(shared)
-        if (
-            point is not None
-            and before
-            and point == before.location
-            and not _is_same_address(text, old)
-        ):
-            point = None  # the pin belongs to the previous address
-        elif point is None and before and text == old:
-            point = before.location  # it may come from an earlier order
-        text = text or await self._profile_address(context) or _pin_label(context, shared)
+        if not text and point is None:
+            text = await self._profile_address(context)
+            point = (await self._pin(context, text, None))[1]
+        text = text or _pin_label(context, shared)
         if not text:
             raise OrderIncomplete(
                 "the customer has not given a delivery address", missing="address"
             )
         return Delivery(method=DeliveryMethod.SHIPPING, address=text, location=point)
 
-    async def _point(self, shared: SharedLocation | None) -> Location | None:
-        point = shared.location if shared else None
-        return await self.map_links.follow(point) if isinstance(point, ShortLink) else point
+    async def _pin(
+        self, context: AgentContext, address: str, before: Delivery | None
+    ) -> tuple[SharedLocation | None, Location | None]:
+        """Return the address's own pin: one from the chat, or else the one that it already has."""
+        chat = await self.places.recent(context.tenant_id, context.conversation_id)
+        known = [each for each in (before, context.last_delivery) if each and each.location]
+        own = [each.location for each in known if each.address == address]
+        if before and before.location and addresses.is_same(address, before.address, context.said):
+            own.insert(0, before.location)
+        taken = {each.location for each in known} - set(own)
+        new = {each.pin for each in chat if each.pin and each.turn == chat[-1].turn}
+        for shared in addresses.pins_for(address, chat):
+            link = shared.location
+            point = await self.map_links.follow(link) if isinstance(link, ShortLink) else link
+            if point not in taken or new == {shared}:  # a customer may send a pin again
+                return shared, point
+        return None, next(iter(own), None)
 
     async def _profile_address(self, context: AgentContext) -> str:
         customer = await self.customers.get(context.tenant_id, context.customer_id)
@@ -114,12 +123,6 @@ def _pin_label(context: AgentContext, shared: SharedLocation | None) -> str:
         return ""
     harmless = is_harmless(shared.name, context.written, currency=context.currency)
     return shared.name if shared.name and harmless else point_text(context.language)
-
-
-def _is_same_address(new: str, old: str) -> bool:
-    """Check whether two addresses are the same, one perhaps more complete than the other."""
-    new_words, old_words = (set(re.findall(r"\w+", each.lower())) for each in (new, old))
-    return new_words <= old_words or old_words <= new_words
 
 
 _SIGNIFICANT_DIGITS = 8

@@ -41,7 +41,6 @@ from commerce_agent.domain.entities.order_return import MAX_PHOTOS, Return
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.customer_texts import order_requests as texts
 from commerce_agent.domain.services.customer_texts.returns import return_text
-from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.domain.value_objects.ids import MessageId
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
@@ -256,15 +255,13 @@ class OrderRequestTools:
     async def _with_address(
         self, context: AgentContext, order: Order, request: CorrectionRequest, address: str
     ) -> CorrectionRequest:
-        """Set the address. An earlier pin of the chat is left out: it may be another parcel's."""
-        found = await self.destinations.find(context, order.delivery, method=None, address=address)
+        """Set the address and its pin. It may correct the address of a waiting request."""
+        before, waiting = order.delivery, order.waiting_request
+        if before and waiting and waiting.address:
+            before = replace(before, address=waiting.address, location=waiting.location)
+        found = await self.destinations.find(context, before, method=None, address=address)
         assert found is not None
-        has_new_pin = any(e.content_type == "location" for e in context.heard)
-        is_own_pin = order.delivery is not None and found.location == order.delivery.location
-        keeps_pin = is_own_pin or has_new_pin or find_map_link(context.said) is not None
-        return replace(
-            request, address=found.address, location=found.location if keeps_pin else None
-        )
+        return replace(request, address=found.address, location=found.location)
 
     async def _change(self, context: AgentContext, order: Order, item: WantedChange) -> ItemChange:
         change, code = ItemChange(quantity=item.quantity), item.replace_with

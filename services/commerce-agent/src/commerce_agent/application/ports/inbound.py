@@ -146,6 +146,15 @@ class SharedLocation:
     """The place's name in WhatsApp. Empty for a bare pin."""
 
 
+@dataclass(frozen=True, slots=True)
+class ChatPart:
+    """A customer's text or pin. ``turn`` grows with each message of the shop."""
+
+    turn: int
+    text: str
+    pin: SharedLocation | None = None
+
+
 class LocationFinder(Protocol):
     """Finds locations in customers' messages. The model's output is never a source."""
 
@@ -153,6 +162,10 @@ class LocationFinder(Protocol):
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> SharedLocation | None:
         """Return the last location that the customer sent within a day."""
+        ...
+
+    async def recent(self, tenant_id: TenantId, conversation_id: ConversationId) -> list[ChatPart]:
+        """Return the customer's last texts and pins within a day, the oldest first."""
         ...
 
 

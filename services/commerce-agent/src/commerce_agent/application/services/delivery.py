@@ -42,6 +42,7 @@ from commerce_agent.domain.services.delivery.routes import (
     courier_destination,
     find_fallback,
     find_route,
+    priced_region,
     with_home_city,
 )
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
@@ -83,6 +84,8 @@ class DeliverySettings:
             tenant = await uow.tenants.get(tenant_id)
             rules = edit(tenant.delivery)
             rules.validate_places()
+            zones = tuple(replace(each, area=each.area.official()) for each in rules.zones)
+            rules = replace(rules, area=rules.area.official(), zones=zones)
             tenant.set_delivery_rules(rules, at=await uow.now())
             await uow.commit()
         return rules
@@ -219,7 +222,8 @@ async def add_shipping_terms(
     delivery = with_home_city(delivery, rules, basic)
     route = find_route(delivery.address, rules, basic)
     quote = delivery.quote if route.by_courier else None
-    order.set_delivery(replace(delivery, quote=quote))
+    region = priced_region(delivery.address, rules)
+    order.set_delivery(replace(delivery, quote=quote, region=region))
     if route.zone is not None:
         fee = route.zone.fee_for(await weigh(uow, order.lines))
         return replace(terms, shipping_fee=fee, shipping_label=route.zone.name)

@@ -94,6 +94,8 @@ class Delivery:
     method: DeliveryMethod
     address: str = ""
     location: Location | None = None
+    region: str = ""
+    """The official district and city that were priced; empty if no fee depends on them."""
     recipient_name: str = ""
     """Who receives or picks up the order; empty for the customer."""
     recipient_phone: str = ""
@@ -141,6 +143,8 @@ class Delivery:
         ]
         if self.sender_name:
             details += [self.sender_name, self.sender_phone]
+        if self.region:
+            details.append({"region": self.region})
         return details if any(details) else []
 
 

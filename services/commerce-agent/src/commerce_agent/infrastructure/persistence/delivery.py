@@ -81,6 +81,7 @@ def delivery_row(delivery: Delivery | None) -> Row | None:
         return None
     location, quote = delivery.location, delivery.quote
     details: dict[str, object] = {
+        "region": delivery.region,
         "recipient_name": delivery.recipient_name,
         "recipient_phone": delivery.recipient_phone,
         "sender_name": delivery.sender_name,
@@ -108,6 +109,7 @@ def to_delivery(row: Mapping[str, Any] | None) -> Delivery | None:
         method=DeliveryMethod(row["method"]),
         address=row["address"],
         location=Location(*row["location"]) if row["location"] else None,
+        region=row.get("region", ""),
         recipient_name=row.get("recipient_name", ""),
         recipient_phone=row.get("recipient_phone", ""),
         sender_name=row.get("sender_name", ""),

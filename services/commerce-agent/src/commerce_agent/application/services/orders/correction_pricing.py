@@ -18,6 +18,7 @@ from commerce_agent.domain.services.delivery.routes import (
     courier_destination,
     find_route,
     is_out_of_town,
+    priced_region,
     with_home_city,
 )
 from commerce_agent.domain.services.delivery.schedule import check_time, opening_hours
@@ -100,6 +101,8 @@ async def _unpriced(uow: UnitOfWork, order: Order, request: CorrectionRequest) -
     if delivery.address != old and (delivery.location or not is_out_of_town(old, tenant.delivery)):
         address = with_home_city(delivery, tenant.delivery, tenant.selling.shipping).address
         delivery = corrected_delivery(order, replace(request, address=address))
+    if delivery.address != old:
+        delivery = replace(delivery, region=priced_region(delivery.address, tenant.delivery))
     lines = await corrected_lines(uow, order, request.items)
     after = replace(order, delivery=delivery, terms=await terms_of(uow, order, lines))
     after.lines = price_on(after.terms, lines, order.adjustments).lines

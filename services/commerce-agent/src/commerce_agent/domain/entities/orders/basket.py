@@ -166,6 +166,8 @@ class Basket(OrderState):
     def set_delivery(self, delivery: Delivery) -> None:
         """Set the delivery method and address. Raises `OrderNotOpen`."""
         self._require_open()
+        if self.delivery and delivery.address == self.delivery.address and not delivery.region:
+            delivery = replace(delivery, region=self.delivery.region)
         if delivery != self.delivery:
             if self.delivery is not None and _destination(delivery) != _destination(self.delivery):
                 self.adjustments = replace(self.adjustments, shipping_fee=None)

@@ -41,6 +41,8 @@ _TEXTS: Final = {
         "total": "*Total: {amount}*",
         "included": "Sudah termasuk {charge}",
         "shipping": "Dikirim ke: {address}",
+        "region": "Wilayah",
+        "pin": "📍 Memakai titik peta yang dikirim",
         "pick_up": "Diambil di toko",
         "point": "Titik di peta",
         "note": "Catatan: {note}",
@@ -85,6 +87,8 @@ _TEXTS: Final = {
         "total": "*Total: {amount}*",
         "included": "Includes {charge}",
         "shipping": "Ship to: {address}",
+        "region": "Area",
+        "pin": "📍 Using the map pin that you sent",
         "pick_up": "You pick it up at the shop",
         "point": "Point on the map",
         "note": "Note: {note}",
@@ -397,7 +401,9 @@ def _delivery(delivery: Delivery, language: str) -> str:
     words = _words(language)
     if delivery.method is DeliveryMethod.PICK_UP:
         return words["pick_up"]
-    return words["shipping"].format(address=" ".join(delivery.address.split()))
+    region = f"\n{words['region']}: {delivery.region}" if delivery.region else ""
+    pin = f"\n{words['pin']}" if delivery.location else ""
+    return words["shipping"].format(address=" ".join(delivery.address.split())) + region + pin
 
 
 def _words(language: str) -> dict[str, str]:

@@ -1,37 +1,41 @@
-"""Works out which places a free-text address can mean."""
+"""Resolves a free-text address to the paths, from province to village, that explain its words."""
 
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import product
 from typing import Final
 
 from commerce_agent.domain.services.delivery.regions import (
     Level,
     Region,
-    children,
     districts_with,
     name_key,
+    official_regions,
     postal_codes,
     regions_named,
+    villages_by_name,
+    villages_named_as_districts,
 )
 
-_MAX_NAME_WORDS: Final = 5
-_TITLES: Final = {
+POSTAL_CODE: Final = re.compile(r"(?<![\d+-])(?<!no )(?<!no\. )[1-9]\d{4}(?![\d-])")
+TITLES: Final = {
     **dict.fromkeys(("provinsi", "prov"), Level.PROVINCE),
     **dict.fromkeys(("kota", "kotamadya", "kodya", "kabupaten", "kab"), Level.CITY),
     **dict.fromkeys(("kecamatan", "kec", "distrik"), Level.DISTRICT),
     **dict.fromkeys(("kelurahan", "kel", "desa"), Level.VILLAGE),
 }
+STREET: Final = re.compile(r"jl|jln|jalan|gg|gang|komp|kompleks?|perum|perumahan|kp")
 _NAME_FOLLOWS: Final = re.compile(
-    r"jl|jln|jalan|gg|gang|komp|kompleks?|perum|perumahan|cluster|apartemen|gedung|hotel|toko|ruko"
+    rf"{STREET.pattern}|cluster|apartemen|gedung|hotel|toko|ruko"
     r"|warung|rm|makan|kampus|universitas|bank|dekat|deket|depan|samping|sebelah|seberang|belakang"
     r"|arah|patokan|bukan|near|opposite|not|nama|penerima|pak|bapak|bu|ibu"
 )
 """Words that begin the name of a street, a building or a person."""
 _FILLERS: Final = frozenset({"raya", "terusan", "ke", "di", "to", "in", "daerah", "kak", "ya"})
 _HOUSE_NUMBER: Final = re.compile(r"no|nomor|[1-9]\d{0,3}")
-_POSTAL_CODE: Final = re.compile(r"(?<![\d+-])(?<!no )(?<!no\. )[1-9]\d{4}(?![\d-])")
+_MAX_NAME_WORDS: Final = 6
 _SEPARATOR: Final = re.compile(r"(?i)[,;&]| dan (?!kepulauan)")
 """The regency "Pangkajene dan Kepulauan" is one place."""
 _BODETABEK: Final = ("Bogor", "Depok", "Tangerang", "Tangerang Selatan", "Bekasi")
@@ -40,133 +44,106 @@ _GROUPS: Final = {"jabodetabek": ("Jakarta", *_BODETABEK), "bodetabek": _BODETAB
 
 @dataclass(frozen=True, slots=True)
 class Mention:
-    """A name in an address, and the regions that have it."""
+    """A sequence of words, and the provinces, cities and districts of that name."""
 
     name: str
     regions: tuple[Region, ...]
     has_title: bool = False
-    """True after a word such as "Kota" or "Kec."."""
+    """True if it starts with a word such as "Kota" or "Kec."."""
     stands_alone: bool = False
     """True if no other word is next to it."""
+    span: range = range(0)
+    follows: str = ""
+    """The word, such as "jl", that begins a name of which this may still be a part."""
+    may_be_village: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class AddressWords:
     mentions: tuple[Mention, ...]
     other_names: frozenset[str]
-    """Every other sequence of words, joined. Some may name villages."""
+    """The names of streets, buildings and people, and house numbers."""
     postal_code: str
 
 
 def read_address(address: str) -> AddressWords:
-    """Read an address from left to right."""
+    """Find everything in an address that can be the name of a region."""
     text = re.sub(r"https?://\S+|['’]", "", address.lower())
-    parts = _parts(text)
-    runs = [run for part in parts for run in _runs(part)]
-    mentions = [each for run in runs for each in _mentions(run)]
-    if not any(each.regions[0].level <= Level.CITY for each in mentions):
-        mentions += [each for part in parts for each in _city_after_street(part)]
-    names = {"".join(run[at : at + n]) for run in runs for at in range(len(run)) for n in (1, 2, 3)}
-    codes = _POSTAL_CODE.findall(text)
-    return AddressWords(
-        tuple(mentions),
-        frozenset(names - {each.name for each in mentions}),
-        codes[-1] if codes else "",
-    )
+    words = re.findall(r"[a-z]+|\d+|,", re.sub(r"[;\n()]| - ", ",", text))
+    roles = _roles(words)
+    mentions = [each for at in range(len(words)) for each in _mentions(words, roles, at)]
+    code = "".join(POSTAL_CODE.findall(text)[-1:])
+    if code in words and (districts := districts_with(code)):
+        at = len(words) - words[::-1].index(code)
+        mentions.append(Mention(code, districts, stands_alone=True, span=range(at - 1, at)))
+    others = {word for word, role in zip(words, roles, strict=True) if role and word != code}
+    return AddressWords(tuple(mentions), frozenset(others - {","}), code)
 
 
-def is_place_only(text: str) -> bool:
-    """Check that a text names only regions or a postal code, such as "Kec. Coblong, Bandung"."""
-    words = [each for part in _parts(_POSTAL_CODE.sub("", text.lower())) for each in part]
-    if any(each.isdecimal() or _NAME_FOLLOWS.fullmatch(each) for each in words):
-        return False
-    found = read_address(text)
-    return bool(found.postal_code) or any(e.has_title or e.stands_alone for e in found.mentions)
-
-
-def _parts(text: str) -> list[list[str]]:
-    """Split an address into its parts, and those into words."""
-    parts = re.split(r"[,;\n()]| - ", text)
-    return [list(_spelled(re.findall(r"[a-z]+|\d+", each))) for each in parts]
-
-
-def _spelled(words: Sequence[str]) -> Iterator[str]:
-    """Spell out Roman numerals, and the digits that belong to a region's name, not a street's."""
-    is_street = False
+def _roles(words: Sequence[str]) -> list[str]:
+    """Mark each word: "-" if it names no region, "" if it may, or the "jl" that it follows."""
+    roles, start, marker = [""] * len(words), 0, ""
     for at, word in enumerate(words):
-        is_kept = word.isdecimal() and (is_street or not _is_in_region_name(words, at))
-        yield word if is_kept else name_key(word)
-        ends_street = word.isdecimal() or word in _TITLES
-        is_street = bool(_NAME_FOLLOWS.fullmatch(word)) or (is_street and not ends_street)
+        is_other = word.isdecimal() or word in ("no", "nomor", "rt", "rw")
+        begins = bool(_NAME_FOLLOWS.fullmatch(word))
+        if (is_other or begins) and not (marker and is_other) and _is_in_region_name(words, at):
+            is_other = begins = False
+        if is_other and _HOUSE_NUMBER.fullmatch(word) and words[start] not in TITLES:
+            roles[start:at] = "-" * (at - start)  # a street, also without "Jl.": "Setiabudi 100"
+        if is_other or begins or word == ",":
+            roles[at], start, marker = "-", at + 1, word if begins else ""
+        elif marker and _FILLERS.issuperset(words[start:at]):
+            roles[at] = "-"
+        elif word in TITLES:
+            start, marker = at, ""
+        else:
+            roles[at] = marker
+    return roles
 
 
 def _is_in_region_name(words: Sequence[str], at: int) -> bool:
-    """Check a number, as in "Ilir Timur 1" or "Kec. 4 Koto". "Mawar 4 Lawang" has a house's."""
-    may_lead = at == 0 or words[at - 1] in _TITLES
+    """Check a word as in "Ilir Timur 1" or "Kec. Ibu". "Mawar 4 Lawang" has a house number."""
+    is_titled = at > 0 and words[at - 1] in TITLES
+    may_lead = at == 0 or is_titled or words[at - 1] == "," or not words[at].isdecimal()
     return any(
-        regions_named(name_key(" ".join(words[start:end])))
+        "," not in words[start:end] and regions_named(name_key(" ".join(words[start:end])))
         for start in range(max(0, at - _MAX_NAME_WORDS + 1), at + may_lead)
-        for end in range(max(at + 1, start + 2), min(len(words), start + _MAX_NAME_WORDS) + 1)
+        for end in range(at + 1, min(len(words), start + _MAX_NAME_WORDS) + 1)
+        if end - start > 1 or is_titled
     )
 
 
-def _runs(words: Sequence[str]) -> Iterator[list[str]]:
-    """Yield the sequences of words that are left without street names and numbers."""
-    run: list[str] = []
-    is_name = False
-    for word in words:
-        if _HOUSE_NUMBER.fullmatch(word) and run and run[0] not in _TITLES:
-            run = []  # a street without "Jl.": "Setiabudi 100"
-        ends_name = word.isdecimal() or word in ("no", "rt", "rw") or word in _TITLES
-        begins_name = bool(_NAME_FOLLOWS.fullmatch(word)) and run[-1:] not in (["kec"], ["kel"])
-        if (ends_name or begins_name) and run:
-            yield run
-            run = []
-        is_name = begins_name or (is_name and not ends_name)
-        is_filler = word in _FILLERS and not run
-        if word in _TITLES or not (is_name or ends_name or is_filler):
-            run.append(word)
-    if run:
-        yield run
+def _mentions(words: Sequence[str], roles: Sequence[str], start: int) -> Iterator[Mention]:
+    """Yield the sequences that start at a word. A title restricts the name after it."""
+    title, before = words[start], TITLES.get(words[start - 1]) if start else None
+    for end in range(start + 1, min(len(words), start + _MAX_NAME_WORDS + 1) + 1):
+        if roles[end - 1] == "-":
+            return
+        span, name = range(start, end), name_key(" ".join(words[start:end]))
+        regions = tuple(regions_named(name))
+        # People mix up "Kota" and "Kabupaten", but "Kel. Manggarai" is not the regency.
+        cities = tuple(each for each in regions if before and each.level <= Level.CITY)
+        if before in (None, Level.CITY) and name not in TITLES:
+            sides = (range(start - 1, -1, -1), range(end, len(words)))
+            is_alone = all(_is_clear(words, roles, each) for each in sides)
+            yield Mention(name, cities or regions, False, is_alone, span, roles[start], not cities)
+        if title in TITLES and (name := name_key(" ".join(words[start + 1 : end]))):
+            regions = tuple(each for each in regions_named(name) if _has_title(each, title))
+            yield Mention(name, regions, True, True, span, "", TITLES[title] is Level.VILLAGE)
 
 
-def _mentions(run: Sequence[str]) -> Iterator[Mention]:
-    """Yield the longest region names in a run. A title restricts the name after it."""
-    title = run[0] if run[0] in _TITLES else ""
-    at = 0
-    while at < len(run):
-        for end in range(min(len(run), at + _MAX_NAME_WORDS), at, -1):
-            name, is_titled = "".join(run[at:end]), bool(title) and at == 1
-            regions = [e for e in regions_named(name) if not is_titled or _has_title(e, title)]
-            if regions and name not in _TITLES:
-                is_alone = at == 0 and _FILLERS.issuperset(run[end:])
-                yield Mention(name, tuple(regions), is_titled, is_alone)
-                at = end - 1
-                break
-        at += 1
+def _is_clear(words: Sequence[str], roles: Sequence[str], side: range) -> bool:
+    at = next((each for each in side if words[each] not in _FILLERS), None)
+    return at is None or roles[at] == "-" or (side.step > 0 and words[at] in TITLES)
 
 
 def _has_title(region: Region, title: str) -> bool:
-    if _TITLES[title] is not Level.CITY:
-        return region.level is _TITLES[title]
+    if TITLES[title] is not Level.CITY:
+        return region.level is TITLES[title]
     if region.code == "31":  # people write "Kota Jakarta" for the province
         return True
     is_regency = region.name.startswith("Kabupaten")
     return region.level is Level.CITY and is_regency == title.startswith("kab")
-
-
-def _city_after_street(words: Sequence[str]) -> Iterator[Mention]:
-    """Yield the city that ends a street name without a number or comma: "Jl. Dago Bandung"."""
-    if not words or words[0] not in ("jl", "jln", "jalan", "gg", "gang"):
-        return
-    name = [each for each in words[1:] if each not in _FILLERS]
-    if any(_NAME_FOLLOWS.fullmatch(each) for each in name):
-        return
-    for at in range(1, len(name)):
-        key = "".join(name[at:])
-        if cities := [each for each in regions_named(key) if each.level <= Level.CITY]:
-            yield Mention(key, tuple(cities))
-            return
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -182,24 +159,127 @@ class Place:
         return (self.postal_code,) if self.postal_code else postal_codes(self.region)
 
 
+@dataclass(frozen=True, slots=True)
+class _Path:
+    """A region, and the mentions that name it and the regions around it, the smallest first."""
+
+    region: Region
+    names: tuple[tuple[Level, Mention], ...]
+
+    @property
+    def words(self) -> set[int]:
+        return {at for _, each in self.names for at in each.span}
+
+
 @lru_cache(maxsize=256)
 def find_places(address: str) -> tuple[Place, ...]:
-    """Return the places that fit an address best: none, one, or several if it is ambiguous.
+    """Return the places that fit an address: none, one, or several if it is ambiguous.
 
     "Jl. Bandung, Jayapura" is the city or the regency of Jayapura. "Jl. Bandung 5" is nowhere.
     """
+    if official := official_regions().get(address.lower()):
+        return (Place(official),)
     words = read_address(address)
+    paths = list(_paths([each for each in words.mentions if not each.follows]))
+    # A street without a house number may run on into the place: "Jl. Dago Coblong Bandung".
+    starts = {each.span.start for path in paths for _, each in path.names}
+    ends = {each.span.stop for each in words.mentions if each.follows}
+    if ends and (not paths or starts & ends):
+        paths = list(_paths(words.mentions))
+    best = _best(paths)
+    rivals = [each for each in paths if all(_contradicts(each, one) for one in best)]
+    regions = {each.region for each in (*best, *_best(rivals))}
+    for path in best:  # a district's name with nothing else may as well be a village's
+        (level, name), *around = path.names
+        if level is Level.DISTRICT and name.may_be_village and not around:
+            regions.update(villages_named_as_districts().get(name.name, ()))
     by_code = districts_with(words.postal_code) if words.postal_code else ()
-    mentions = [*words.mentions, *([Mention(words.postal_code, by_code)] if by_code else ())]
-    regions = _best(mentions)
-    regions |= _contradicting(regions, words.mentions)
-    largest = {a for a in regions if not any(a != b and b.contains(a) for b in regions)}
     return tuple(
-        sorted(
-            Place(each, words.postal_code if each.ancestor(Level.DISTRICT) in by_code else "")
-            for each in _villages(largest, words) or largest
-        )
+        Place(each, words.postal_code if each.ancestor(Level.DISTRICT) in by_code else "")
+        for each in sorted(regions)
+        if not any(other != each and other.contains(each) for other in regions)
     )
+
+
+def _paths(mentions: Sequence[Mention]) -> Iterator[_Path]:
+    """Yield a path to each region that is named. A village needs its district, city or code."""
+    named: dict[Region, list[Mention]] = {}
+    for mention in mentions:
+        for region in mention.regions:
+            named.setdefault(region, []).append(mention)
+    for city in {each.ancestor(Level.CITY) for each in named if each.level > Level.PROVINCE}:
+        villages = villages_by_name(city)
+        for mention in mentions:
+            for village in villages.get(mention.name, ()) if mention.may_be_village else ():
+                named.setdefault(village, []).append(mention)
+    for region in named:
+        slots = [(e, named.get(region.ancestor(e), [])) for e in Level if e <= region.level][::-1]
+        if region.level >= Level.DISTRICT:
+            city, (_, districts) = region.ancestor(Level.CITY), slots[-3]
+            codes = [each for each in districts if each.name.isdecimal()]
+            names = [each for each in districts if each not in codes]
+            slots[-3:-2] = [(Level.DISTRICT, names), (Level.DISTRICT, codes)]
+            if districts:  # people write "Lembang, Bandung" for Bandung Barat
+                first = city.bare_name.lower().split()[0]
+                short = [e for e in mentions if e.name == first and e.regions and not e.has_title]
+                slots[-2] = (Level.CITY, slots[-2][1] or short)
+        # Only the last few of each, so that a repeated word cannot make this slow.
+        options = ([*((level, e) for e in reversed(found[-3:])), None] for level, found in slots)
+        choices = (_Path(region, tuple(filter(None, each))) for each in product(*options))
+        if path := max(filter(_is_credible, choices), key=lambda e: len(e.words), default=None):
+            yield path
+
+
+def _is_credible(path: _Path) -> bool:
+    """Many regions are named by everyday words, so one needs more than a word in a sentence."""
+    spans = [each.span for _, each in path.names]
+    if not spans or path.names[0][0] != path.region.level or sum(map(len, spans)) > len(path.words):
+        return False
+    (level, own), *around = path.names
+    if level is Level.VILLAGE:
+        is_beside = any(own.span.stop == e.start or e.stop == own.span.start for e in spans)
+        return any(e > Level.PROVINCE for e, _ in around) and (own.stands_alone or is_beside)
+    if own.follows and not around:
+        return level <= Level.CITY and bool(STREET.fullmatch(own.follows))
+    return level <= Level.CITY or own.stands_alone or bool(around)
+
+
+def _best(paths: Sequence[_Path]) -> list[_Path]:
+    """Return the paths that explain the most words. A city's name means the city."""
+    most = max((len(each.words) for each in paths), default=0)
+    best = [each for each in paths if len(each.words) == most]
+    large = [each.words for each in best if each.region.level <= Level.CITY]
+    return [each for each in best if each.region.level <= Level.CITY or each.words not in large]
+
+
+def _contradicts(rival: _Path, best: _Path) -> bool:
+    """Check for a name that the best path neither explains nor corrects with a later one."""
+    if rival.region.contains(best.region):
+        return False
+    is_same_city = rival.region.ancestor(Level.CITY).contains(best.region)
+    for level, name in rival.names:
+        own = [each for at, each in best.names if at is level]
+        is_corrected = len(best.names) > 1 and any(e.span.start >= name.span.stop for e in own)
+        # A postal code is often that of the next district.
+        is_near = name.name.isdecimal() and is_same_city and bool(own)
+        is_around = any(each.contains(best.region) for each in name.regions)
+        is_explained = is_around or best.words >= set(name.span)
+        if not (level is Level.VILLAGE or name.follows or is_explained or is_corrected or is_near):
+            return True
+    return False
+
+
+def find_regions(entry: str) -> list[Region]:
+    """Return the regions that an entry of a zone means. A district's name means the district."""
+    regions = [each.region for each in find_places(entry)]
+    return [each for each in regions if each.level < Level.VILLAGE] or regions
+
+
+def is_place_only(text: str) -> bool:
+    """Check that a text names only regions or a postal code, such as "Kec. Coblong, Bandung"."""
+    words = read_address(text)
+    is_named = any(each.regions and each.stands_alone for each in words.mentions)
+    return not words.other_names and (is_named or bool(words.postal_code))
 
 
 def split_places(line: str) -> list[str]:
@@ -207,12 +287,12 @@ def split_places(line: str) -> list[str]:
 
     "Sukasari, Bandung" stays one entry. In a longer list, a city's name always means the city.
     """
-    if "," in line and _is_one_place(line):
+    if line.lower() in official_regions() or _is_one_place(line):
         return [line]
     entries: list[str] = []
     for part in filter(None, map(str.strip, _SEPARATOR.split(line))):
         last = entries[-1] if entries else ""
-        is_city = any(each.region.level <= Level.CITY for each in find_places(last))
+        is_city = any(each.level <= Level.CITY for each in find_regions(last))
         if last and not is_city and _is_one_place(f"{last}, {part}"):
             entries[-1] = f"{last}, {part}"
         else:
@@ -221,89 +301,26 @@ def split_places(line: str) -> list[str]:
 
 
 def _is_one_place(text: str) -> bool:
-    """Check that every part of a text names the place that the whole means, or one around it."""
-    places, parts = find_places(text), [read_address(each) for each in text.split(",")]
-    return bool(places) and all(_names(part, place) for part in parts for place in places)
-
-
-def _names(words: AddressWords, place: Place) -> bool:
-    region = place.region
-    minimum = 3 if region.level <= Level.CITY else 2  # "Tangerang" is not Tangerang Selatan
-    if words.mentions and name_key(region.name) not in {each.name for each in words.mentions}:
-        return all(_weight(each, region) >= minimum for each in words.mentions)
-    names = {*words.other_names, *(each.name for each in words.mentions)}
-    return name_key(region.name) in names or words.postal_code == place.postal_code != ""
+    """Check that one path explains every part of a text, from the smallest region upwards."""
+    parts = len(_SEPARATOR.split(text))
+    paths = _best(list(_paths(read_address(text).mentions))) if parts > 1 else []
+    return any(len(each.names) == parts and each.names[0][1].span.start == 0 for each in paths)
 
 
 def complete_address(old: str, new: str) -> str:
     """Join a street and its place if they came separately. Otherwise ``new`` replaces ``old``."""
-    before, now = find_places(old), find_places(new)
+    before = [each.region for each in find_places(old)]
+    answer = new.removeprefix(old).strip(", ")
+    districts = {e.ancestor(Level.DISTRICT) for e in before}
+    names = {name_key(n) for e in districts if e.level is Level.DISTRICT for n in (e.name, e.label)}
+    if len(districts) > 1 and name_key(answer) in names:
+        return f"{old}, Kec. {answer}"  # without the title, it could again be a village
     if not old or old.lower() in new.lower():
         return new
+    now = [each.region for each in find_places(new)]
     if is_place_only(old):
         return new if now else f"{new}, {old}"
-    narrows = not before or any(a.region.contains(b.region) for a in before for b in now)
-    if not (narrows and is_place_only(new)):
+    fits = not before or any(a.contains(b) or b.contains(a) for a in before for b in now)
+    if not (fits and is_place_only(new)):
         return new
     return old if old.lower().endswith(new.lower()) else f"{old}, {new}"
-
-
-def _best(mentions: Sequence[Mention]) -> set[Region]:
-    """Return the regions that most of the names agree with."""
-    scores = {}
-    for region in {region for each in mentions for region in each.regions}:
-        support = [each for each in set(mentions) if _weight(each, region)]
-        if _is_credible(region, support):
-            scores[region] = sum(_weight(each, region) for each in support)
-    top = max(scores.values(), default=0)
-    return {region for region, score in scores.items() if score == top}
-
-
-def _weight(mention: Mention, region: Region) -> int:
-    """Score how strongly a name points to a region. A city outweighs a district of its name."""
-    levels = [each.level for each in mention.regions if each.contains(region)]
-    if not levels:
-        # People write "Lembang, Bandung" for Bandung Barat.
-        city = region.ancestor(Level.CITY).bare_name.lower()
-        return 2 if city.startswith(f"{mention.name} ") and not mention.has_title else 0
-    if mention.has_title:
-        return 4
-    return 3 if min(levels) <= Level.CITY or mention.name.isdecimal() else 2
-
-
-def _is_credible(region: Region, support: Sequence[Mention]) -> bool:
-    """Many districts are named by everyday words, so one needs more than a word in a sentence."""
-    if region.level <= Level.CITY or len(support) > 1:
-        return True
-    return support[0].has_title or support[0].stands_alone or support[0].name.isdecimal()
-
-
-def _contradicting(best: set[Region], mentions: Sequence[Mention]) -> set[Region]:
-    """Return the last city or province that is named, if it fits none of the best regions."""
-    for mention in reversed(mentions):
-        if any(_weight(mention, each) for each in best):
-            break
-        if large := {each for each in mention.regions if each.level <= Level.CITY}:
-            return large
-    return set()
-
-
-def _villages(regions: set[Region], words: AddressWords) -> set[Region]:
-    """Return the villages that the address names, if all the regions are about one name."""
-    names = {each.ancestor(Level.CITY).bare_name for each in regions}
-    if len(names) != 1 or not words.other_names:
-        return set()
-    return {
-        village
-        for region in regions
-        for village in _all_villages(region)
-        if name_key(village.name) in words.other_names
-    }
-
-
-def _all_villages(region: Region) -> Iterator[Region]:
-    if region.level is Level.DISTRICT:
-        yield from children(region)
-    elif region.level is Level.CITY:
-        for district in children(region):
-            yield from children(district)

@@ -6,7 +6,7 @@ parent's: ``32`` is West Java, ``32.73`` the city of Bandung and ``32.73.02`` it
 
 import re
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from enum import IntEnum
 from functools import cache, lru_cache
@@ -126,6 +126,19 @@ def children(region: Region | None) -> tuple[Region, ...]:
     return tuple(Region(each.code, each.name.replace(" Administrasi", "")) for each in found)
 
 
+@lru_cache(maxsize=128)
+def villages_by_name(city: Region) -> Mapping[str, list[Region]]:
+    """Return a city's villages by their `name_key`."""
+    return _villages(children(city))
+
+
+def suggest_regions(text: str, limit: int) -> list[Region]:
+    """Return provinces, cities and districts whose names start with a text, the largest first."""
+    key = name_key(re.sub(r"(?i)^\s*(?:kota|kab(?:upaten)?|kec(?:amatan)?)\b", "", text))
+    found = {e for name, each in _by_name().items() if key and name.startswith(key) for e in each}
+    return sorted(found, key=lambda each: (each.level, len(each.bare_name), each))[:limit]
+
+
 @lru_cache(maxsize=1024)
 def postal_codes(region: Region) -> tuple[str, ...]:
     """Return the postal codes in a region, in order."""
@@ -149,6 +162,26 @@ def _regions() -> Mapping[str, Region]:
     cities = [city for each in provinces for city in children(each)]
     districts = [district for each in cities for district in children(each)]
     return {each.code: each for each in (*provinces, *cities, *districts)}
+
+
+@cache
+def official_regions() -> Mapping[str, Region]:
+    """Return the provinces, cities and districts by their `Region.label`, in lower case."""
+    return {each.label.lower(): each for each in _regions().values()}
+
+
+@cache
+def villages_named_as_districts() -> Mapping[str, list[Region]]:
+    """Return the villages that have the name of any district, by their `name_key`."""
+    districts = [each for each in _regions().values() if each.level is Level.DISTRICT]
+    return {key: each for key, each in _villages(districts).items() if regions_named(key)}
+
+
+def _villages(districts: Iterable[Region]) -> Mapping[str, list[Region]]:
+    index = defaultdict(list)
+    for village in (each for district in districts for each in children(district)):
+        index[name_key(village.name)].append(village)
+    return dict(index)
 
 
 @cache

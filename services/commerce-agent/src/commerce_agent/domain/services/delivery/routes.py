@@ -23,7 +23,7 @@ class PlaceUnclear(Invalid):
     message = "The address needs its district and city, or its postal code."
 
     def __init__(self, places: Sequence[Place]) -> None:
-        labels = list(dict.fromkeys(e.region.ancestor(Level.DISTRICT).label for e in places))
+        labels = _labels(places)
         super().__init__(choices=labels if 1 < len(labels) <= _MAX_CHOICES else [])
 
 
@@ -90,6 +90,16 @@ def find_route(address: str, rules: DeliveryRules, basic: ShippingRule) -> Route
     if route is None:
         raise OutsideDeliveryArea
     return route
+
+
+def priced_region(address: str, rules: DeliveryRules) -> str:
+    """Name the district and city that decide an address's fee, or the few that it can be in."""
+    labels = _labels(find_places(address)) if rules.needs_place else []
+    return " / ".join(labels) if len(labels) <= _MAX_CHOICES else ""
+
+
+def _labels(places: Sequence[Place]) -> list[str]:
+    return list(dict.fromkeys(each.region.ancestor(Level.DISTRICT).label for each in places))
 
 
 def find_fallback(address: str, rules: DeliveryRules) -> Zone | None:

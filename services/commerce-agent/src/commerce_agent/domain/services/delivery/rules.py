@@ -3,15 +3,15 @@
 import math
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from enum import Enum, StrEnum, auto
 from typing import Final
 
 from commerce_agent.domain.entities.catalogue.variant import MAX_WEIGHT_GRAMS
 from commerce_agent.domain.services.delivery.couriers import CourierAccount
-from commerce_agent.domain.services.delivery.places import Place, find_places
-from commerce_agent.domain.services.delivery.regions import Level, Region
+from commerce_agent.domain.services.delivery.places import Place, find_places, find_regions
+from commerce_agent.domain.services.delivery.regions import Level, official_regions
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.text import line, lines, optional_line
@@ -66,9 +66,9 @@ class Area:
         """Sort entries of any kind into an area. Raises as `validate` does."""
         cities, districts, codes = [], [], []
         for entry in filter(None, map(str.strip, entries)):
-            if entry[0].isdecimal():
+            if entry[0].isdecimal() and entry.lower() not in official_regions():
                 codes += re.split(r"[\s,;]+", entry.lower().rstrip(",;"))
-            elif any(each.level > Level.CITY for each in _regions(entry)):
+            elif any(each.level > Level.CITY for each in find_regions(entry)):
                 districts.append(entry)
             else:
                 cities.append(entry)
@@ -86,7 +86,7 @@ class Area:
     def validate(self) -> None:
         """Check that every entry names one place. Raises `UnknownPlace`, `AmbiguousPlace`."""
         for entry in (*self.cities, *self.districts):
-            regions = _regions(entry)
+            regions = find_regions(entry)
             if not regions:
                 raise UnknownPlace(
                     Detail("%(place)s is not a known place", place=entry), place=entry
@@ -105,11 +105,18 @@ class Area:
                     Detail("%(place)s is not a postal code", place=entry), place=entry
                 )
 
+    def official(self) -> "Area":
+        """Replace each name of a valid area with the official names of its regions."""
+        found = [each for entry in (*self.cities, *self.districts) for each in find_regions(entry)]
+        cities = tuple(each.label for each in found if each.level <= Level.CITY)
+        districts = tuple(each.label for each in found if each.level > Level.CITY)
+        return replace(self, cities=cities, districts=districts)
+
     def by_level(self) -> dict[Level, "Area"]:
         """Split the area by the size of its entries. A postal code counts as a village."""
         names: dict[Level, list[str]] = {}
         for entry in (*self.cities, *self.districts):
-            level = max((each.level for each in _regions(entry)), default=Level.PROVINCE)
+            level = max((each.level for each in find_regions(entry)), default=Level.PROVINCE)
             names.setdefault(level, []).append(entry)
         parts = {level: Area(cities=tuple(each)) for level, each in names.items()}
         villages = tuple(names.get(Level.VILLAGE, ()))
@@ -125,7 +132,9 @@ class Area:
         return self.match(delivery) is Coverage.INSIDE
 
     def match_place(self, place: Place) -> Coverage:
-        regions = [each for entry in (*self.cities, *self.districts) for each in _regions(entry)]
+        regions = [
+            each for entry in (*self.cities, *self.districts) for each in find_regions(entry)
+        ]
         if any(each.contains(place.region) for each in regions):
             return Coverage.INSIDE
         listed = [self._lists(code) for code in place.postal_codes] if self.postal_codes else []
@@ -139,10 +148,6 @@ class Area:
             all(wanted in ("x", digit) for wanted, digit in zip(each, postal_code, strict=False))
             for each in self.postal_codes
         )
-
-
-def _regions(entry: str) -> list[Region]:
-    return [each.region for each in find_places(entry)]
 
 
 MAX_ZONES: Final = 50

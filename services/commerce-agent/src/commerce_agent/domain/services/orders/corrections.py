@@ -122,7 +122,7 @@ def corrected_delivery(order: Order, request: CorrectionRequest) -> Delivery:
         given.setdefault("scheduled_for", None)
     delivery = replace(order.delivery, **given)
     if delivery.address != order.delivery.address:
-        return replace(delivery, location=request.location)
+        return replace(delivery, location=request.location, region="")
     return delivery
 
 

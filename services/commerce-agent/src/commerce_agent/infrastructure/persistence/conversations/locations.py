@@ -1,24 +1,27 @@
-"""Find the latest location or map link in a customer's messages."""
+"""Reads the locations and map links in a customer's messages, with the texts around them."""
 
+import re
+from collections.abc import Iterator
 from typing import Any, Final
 
 from sqlalchemy import text
 
-from commerce_agent.application.ports.inbound import SharedLocation
+from commerce_agent.application.ports.inbound import ChatPart, SharedLocation
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.value_objects.delivery import BadLocation, Location
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.unit_of_work import Transaction
 
-_LATEST: Final = text(
-    r"""
-    SELECT body, content FROM messages
-    WHERE tenant_id = :tenant AND conversation_id = :conversation AND direction = 'in'
-      AND kind = 'message' AND revoked_at IS NULL
-      AND received_at > platform_now() - interval '1 day'
-      AND (content_type = 'location' OR body ~* '(google\.|goo\.gl/|g\.co/)')
-    ORDER BY sent_at DESC, inbox_sequence DESC NULLS LAST LIMIT 5
+_RECENT: Final = text(
+    """
+    SELECT body, content, turn FROM (
+      SELECT *, count(*) FILTER (WHERE direction = 'out') OVER (ORDER BY received_at) AS turn
+      FROM messages WHERE tenant_id = :tenant AND conversation_id = :conversation
+        AND kind = 'message' AND revoked_at IS NULL
+        AND received_at > platform_now() - interval '1 day'
+    ) m WHERE direction = 'in'
+    ORDER BY turn DESC, sent_at DESC, inbox_sequence DESC NULLS LAST LIMIT 100
     """
 )
 
@@ -29,18 +32,27 @@ class SqlLocationFinder(SqlQueries):
     async def latest(
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> SharedLocation | None:
+        parts = await self.recent(tenant_id, conversation_id)
+        return next((each.pin for each in reversed(parts) if each.pin), None)
+
+    async def recent(self, tenant_id: TenantId, conversation_id: ConversationId) -> list[ChatPart]:
         async with Transaction(self._database, tenant_id) as tx:
             rows = await tx.connection.execute(
-                _LATEST, {"tenant": tenant_id, "conversation": conversation_id}
+                _RECENT, {"tenant": tenant_id, "conversation": conversation_id}
             )
-            found = (_to_location(row.body or "", row.content) for row in rows)
-            return next((location for location in found if location is not None), None)
+            return [e for row in rows.all()[::-1] for e in _parts(row.turn, row.body, row.content)]
 
 
-def _to_location(body: str, content: Any) -> SharedLocation | None:
-    if "latitude" not in content:
-        link = find_map_link(body)
-        return None if link is None else SharedLocation(link)
+def _parts(turn: int, body: str | None, content: Any) -> Iterator[ChatPart]:
+    if "latitude" in content and (pin := _to_location(content)):
+        yield ChatPart(turn, pin.name, pin)
+        return
+    for piece in filter(str.strip, re.split(r"(\S*(?:google\.|goo\.gl/|g\.co/)\S*)", body or "")):
+        link = find_map_link(piece)
+        yield ChatPart(turn, piece, link and SharedLocation(link))
+
+
+def _to_location(content: Any) -> SharedLocation | None:
     try:
         location = Location(content["latitude"], content["longitude"])
     except BadLocation:

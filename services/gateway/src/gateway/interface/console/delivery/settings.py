@@ -4,7 +4,8 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Annotated
 
-from fastapi import Form, Response
+from fastapi import Form, Query, Response
+from fastapi.responses import JSONResponse
 from pydantic import Field
 
 from commerce_agent.application.ports.delivery import CourierKeyRefused
@@ -13,6 +14,7 @@ from commerce_agent.domain.services.delivery.couriers import (
     CollectionMethod,
     RateProvider,
 )
+from commerce_agent.domain.services.delivery.regions import suggest_regions
 from commerce_agent.domain.services.delivery.rules import (
     AmbiguousPlace,
     DeliveryRules,
@@ -87,6 +89,11 @@ async def save_area(view: CurrentView, form: Annotated[AreaForm, Form()]) -> Res
     with errors_on("home_city", UnknownPlace, AmbiguousPlace, BadText):
         await view.shipping.settings.change(view.tenant_id, lambda rules: replace(rules, **changes))
     return done(_("Saved"))
+
+
+@router.get("/places")
+async def suggest_places(view: CurrentView, name: Annotated[Places, Query()] = "") -> Response:
+    return JSONResponse([each.label for each in suggest_regions(name, 6)])
 
 
 @router.get("/zone")

@@ -7,6 +7,7 @@ import "./forms.js";
 import { t } from "./i18n.js";
 import "./leaving.js";
 import { startLive } from "./live.js";
+import "./places.js";
 import { refresh } from "./regions.js";
 import "./uploads.js";
 

@@ -1,0 +1,55 @@
+"""An order's address with its region and its own pin."""
+
+import json
+from dataclasses import replace
+
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from tests.support.commerce.consent import chat as chat
+from tests.support.commerce.delivery import SURABAYA, order_to_surabaya, quote
+from tests.support.commerce.delivery import shop as shop
+from tests.support.commerce.sales import ADD, SEARCH
+from tests.support.fakes.scripted_model import asks, says
+
+DEPOK, BOGOR = "Jl. Margonda no. 4, Depok", "Jl. Pajajaran 10, Kota Bogor"
+RECAP = says("[[order]]")
+
+
+async def pins(chat):
+    rows = await chat.chat_env.db.fetch("SELECT delivery::text FROM orders ORDER BY created_at")
+    return [json.loads(each["delivery"])["location"] for each in rows]
+
+
+async def test_a_pin_stays_with_its_corrected_address_and_passes_to_no_other(chat):
+    text = f"2 es kopi ke {DEPOK} https://maps.google.com/?q=-6.4,106.8"
+    await chat.say(text, asks(SEARCH), asks(ADD), quote(address=DEPOK), RECAP)
+    corrected = quote(address=DEPOK.replace("4", "5"))
+    first = await chat.say("no. 5, bukan 4", quote(address="no. 5"), corrected, RECAP)
+    await chat.say("ya")
+
+    second = await chat.say(f"2 lagi ke ibuku di {BOGOR}", asks(ADD), quote(address=BOGOR), RECAP)
+
+    assert "Jl. Margonda no. 5, Depok\n📍 Memakai titik peta" in first
+    assert "titik peta" not in second
+    assert await pins(chat) == [[-6.4, 106.8], None]
+
+
+async def test_two_addresses_that_come_together_keep_their_own_pins(chat):
+    link = "https://maps.google.com/?q="
+    text = f"2 es kopi ke {DEPOK} {link}-6.4,106.8 dan 2 ke {BOGOR} {link}-6.6,106.8"
+    await chat.say(text, asks(SEARCH), asks(ADD), quote(address=DEPOK), RECAP)
+    await chat.say("ya")
+    await chat.say("lanjut yang kedua", asks(ADD), quote(address=BOGOR), RECAP)
+
+    assert await pins(chat) == [[-6.4, 106.8], [-6.6, 106.8]]
+
+
+async def test_the_recap_and_its_digest_name_the_priced_region(shop):
+    recap = await order_to_surabaya(shop, RECAP, courier="JNE reg")
+    assert f"{SURABAYA}\nWilayah: Wonokromo, Kota Surabaya" in recap
+
+    await shop.say("ya")
+
+    async with SqlUnitOfWork(shop.chat_env.work.database, shop.chat_env.tenant) as uow:
+        order = await uow.orders.get(await shop.chat_env.db.fetchval("SELECT id FROM orders"))
+    assert (order.status, order.recap) == ("confirmed", order.shown)
+    assert replace(order, delivery=replace(order.delivery, region="")).recap != order.shown

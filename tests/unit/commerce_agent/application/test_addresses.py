@@ -1,0 +1,97 @@
+"""Checking the address that a model passes, and pairing addresses with pins."""
+
+from types import SimpleNamespace
+
+import pytest
+
+from commerce_agent.application.agent_tools.addresses import (
+    AddressFragment,
+    checked_address,
+    pins_for,
+)
+from commerce_agent.application.agent_tools.free_text import UnsafeFreeText
+from commerce_agent.application.ports.inbound import ChatPart, SharedLocation
+from commerce_agent.domain.services.delivery.rules import DeliveryRules
+from commerce_agent.domain.value_objects.delivery import Location
+
+SALEM = "7 Oak Road, Apt 4, Salem, OR 97301"
+DEPOK = "Perum Griya Asri C2 no. 4, Depok 16424"
+
+
+def check(new, old="", *, written="", stored=(), currency="USD"):
+    context = SimpleNamespace(
+        written=written, currency=currency, history=(), blocks=(), delivery=DeliveryRules()
+    )
+    return checked_address(context, new, old, stored)
+
+
+@pytest.mark.parametrize("currency", ["USD", "IDR"])
+@pytest.mark.parametrize("address", [SALEM, DEPOK, "Melati 12K, Depok 16424"])
+def test_a_typed_or_stored_address_is_taken_as_it_is(address, currency):
+    assert check(address, written=f"to {address}", currency=currency) == address
+    assert check(address, stored=[address], currency=currency) == address
+
+
+@pytest.mark.parametrize("old", [SALEM, DEPOK])
+def test_a_correction_changes_only_what_the_customer_wrote(old):
+    new = old.replace(" 4,", " 5,")
+    assert check(new, old, written="5, not 4") == new
+    with pytest.raises(UnsafeFreeText):
+        check(new, old, written="6, not 4")
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        (SALEM, "Apt 5"),
+        (SALEM, "It is Apt 5, not 4."),
+        (SALEM, "7 Oak Road, Apt 5"),
+        (DEPOK, "no. 5, bukan 4"),
+        (DEPOK, "Surabaya"),
+    ],
+)
+def test_a_fragment_does_not_replace_an_address(old, new):
+    with pytest.raises(AddressFragment):
+        check(new, old, written=new)
+
+
+@pytest.mark.parametrize(
+    "new", ["4 Elm Street, Austin, TX 78701", "Jl. Kopo 4", "9 Baker St, London"]
+)
+def test_a_whole_address_replaces_another(new):
+    assert check(new, SALEM, written=new) == new
+
+
+def test_an_amount_is_no_part_of_an_address():
+    with pytest.raises(UnsafeFreeText):
+        check("7 Oak Road, total $5", written="7 Oak Road, total $5")
+
+
+A, B = "Jl. Margonda 5, Depok", "Jl. Pajajaran 10, Bogor"
+PINS = {name: SharedLocation(Location(-6, 106 + at)) for at, name in enumerate("ab")}
+
+
+@pytest.mark.parametrize(
+    ("chat", "of_a", "of_b"),
+    [
+        ("A a | yes | B", "a", ""),
+        ("A | a | yes | B | b", None, "b"),
+        ("hi A a B b thanks", "a", "b"),
+        ("hi a A b B", "a", "b"),
+        ("A B a b", "", ""),
+        ("A a B", "a", ""),
+        ("a A", "a", None),
+        ("a | B", "", ""),
+        ("A | a b", "", ""),
+        ("A | B | b | yes", "", "b"),
+    ],
+)
+def test_a_pin_belongs_to_the_address_that_it_came_with(chat, of_a, of_b):
+    parts = [
+        ChatPart(turn, {"A": A, "B": B}.get(each, ""), PINS.get(each))
+        for turn, messages in enumerate(chat.split("|"))
+        for each in messages.split()
+    ]
+    for address, pin in ((A, of_a), (B, of_b)):
+        if pin is not None:
+            assert set(pins_for(address, parts)) == {PINS[each] for each in pin}
