@@ -178,3 +178,16 @@ async def test_an_unpaid_replacement_is_changed_by_request(shop_chat, staff):
     await shop_chat.say("mau ubah penerima", OK)
 
     assert "request_order_change" in shop_chat.model.offered[-1]
+
+
+async def test_a_corrected_number_changes_only_that_part_of_the_address(shop_chat, staff):
+    order = await paid(shop_chat, staff)
+    address = "Perum Griya Asri no. 4, Depok 16424"
+    await shop_chat.say(f"kirim ke {address}", request(address=address), OK)
+
+    await shop_chat.say("no. 5, bukan 4", request(address="no. 5, bukan 4"), OK)
+    assert shop_chat.error["code"] == "address_fragment"
+    corrected = address.replace("no. 4", "no. 5")
+    await shop_chat.say("iya, no. 5", request(address=corrected), OK)
+
+    assert (await fresh(staff.shop, order)).waiting_request.address == corrected

@@ -300,3 +300,12 @@ async def test_a_refused_address_does_not_keep_the_fee_of_the_one_before(page, h
         await press(page, "Cek ongkir")
         await expect(form).to_contain_text(answer)
     await expect(page.locator("#trial")).to_be_empty()
+
+
+async def test_official_regions_are_offered_while_a_zone_is_typed(page):
+    await page.goto("/console/settings/shipping")
+    await press(page, "Tambah zona")
+    places = page.locator("#modal textarea")
+    await places.fill("Cimahi, deli s")
+    await page.get_by_role("button", name="Kabupaten Deli Serdang", exact=True).click()
+    await expect(places).to_have_value("Cimahi\nKabupaten Deli Serdang\n")

@@ -58,7 +58,7 @@ async def test_one_button_saves_fee_area_and_times_or_none_of_them(http, orders_
     _, *before = await save(flat_fee="abc")
     assert before[1:] == [0, 0]
     assert await save(places="Bogr, Depok") == (422, *before)
-    assert await save() == (204, 12_000, 6, 45)
+    assert await save() == (204, 12_000, 9, 45)
 
 
 async def test_an_owner_sets_up_bookings_and_is_warned_of_a_test_key(http, shop, owner):

@@ -109,7 +109,7 @@ async def test_rates_come_from_biteship_cheapest_first(orders_api, biteship):
     await orders_api.must("PUT", "/courier-account", ACCOUNT)
 
     found = await orders_api.must(
-        "POST", "/shipping-rates", {"address": "Wonokromo", "weight_grams": 1500}
+        "POST", "/shipping-rates", {"address": "Kec. Wonokromo", "weight_grams": 1500}
     )
 
     assert [(r["code"], r["fee"]["amount"], r["max_hours"]) for r in found["rates"]] == [

@@ -148,7 +148,7 @@ class SharedLocation:
 
 @dataclass(frozen=True, slots=True)
 class ChatPart:
-    """A customer's text or pin. ``turn`` grows with each message of the shop."""
+    """A customer's text or pin. Those that were answered together have the same ``turn``."""
 
     turn: int
     text: str

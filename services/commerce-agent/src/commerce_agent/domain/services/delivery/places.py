@@ -302,9 +302,10 @@ def split_places(line: str) -> list[str]:
 
 def _is_one_place(text: str) -> bool:
     """Check that one path explains every part of a text, from the smallest region upwards."""
-    parts = len(_SEPARATOR.split(text))
+    parts, words = len(_SEPARATOR.split(text)), len(re.findall(r"\w[\w'’]*", text))
     paths = _best(list(_paths(read_address(text).mentions))) if parts > 1 else []
-    return any(len(each.names) == parts and each.names[0][1].span.start == 0 for each in paths)
+    whole = [each.names for each in paths if (len(each.names), len(each.words)) == (parts, words)]
+    return any(names[0][1].span.start == 0 for names in whole)
 
 
 def complete_address(old: str, new: str) -> str:

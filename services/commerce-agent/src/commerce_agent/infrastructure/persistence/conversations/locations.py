@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from itertools import groupby
 from typing import Any, Final
 
 from sqlalchemy import text
@@ -15,13 +16,11 @@ from shared.persistence.unit_of_work import Transaction
 
 _RECENT: Final = text(
     """
-    SELECT body, content, turn FROM (
-      SELECT *, count(*) FILTER (WHERE direction = 'out') OVER (ORDER BY received_at) AS turn
-      FROM messages WHERE tenant_id = :tenant AND conversation_id = :conversation
-        AND kind = 'message' AND revoked_at IS NULL
-        AND received_at > platform_now() - interval '1 day'
-    ) m WHERE direction = 'in'
-    ORDER BY turn DESC, sent_at DESC, inbox_sequence DESC NULLS LAST LIMIT 100
+    SELECT body, content, answered_by, answered_how FROM messages
+    WHERE tenant_id = :tenant AND conversation_id = :conversation AND direction = 'in'
+      AND kind = 'message' AND revoked_at IS NULL
+      AND received_at > platform_now() - interval '1 day'
+    ORDER BY sent_at DESC, inbox_sequence DESC NULLS LAST LIMIT 100
     """
 )
 
@@ -40,7 +39,9 @@ class SqlLocationFinder(SqlQueries):
             rows = await tx.connection.execute(
                 _RECENT, {"tenant": tenant_id, "conversation": conversation_id}
             )
-            return [e for row in rows.all()[::-1] for e in _parts(row.turn, row.body, row.content)]
+            groups = groupby(rows.all()[::-1], lambda row: (row.answered_by, row.answered_how))
+        messages = ((turn, row) for turn, (_, group) in enumerate(groups) for row in group)
+        return [each for turn, row in messages for each in _parts(turn, row.body, row.content)]
 
 
 def _parts(turn: int, body: str | None, content: Any) -> Iterator[ChatPart]:
