@@ -12,6 +12,7 @@ from shared.kernel.errors import Invalid
 
 _STREET_NAME: Final = re.compile(rf"\b(?:{places.STREET.pattern})\b\W+(?:raya )?(\w+)")
 _NUMBER: Final = re.compile(r"(?i)(?<![^\s.])(?<!\d\.)\d{1,6}(?:[a-z]|-\d{4})?(?=[,.]?(?:\s|$))")
+_FORMAT_WORDS: Final = (*places.TITLES, "no", "nomor", "jl", "jalan")
 
 
 class AddressFragment(Invalid):
@@ -23,18 +24,17 @@ def checked_address(context: AgentContext, new: str, old: str, stored: Sequence[
     """Return the address that replaces ``old``. Raises `UnsafeFreeText`, `AddressFragment`."""
     if new in (old, *stored):
         return new
-    shown = (each.text for each in (*context.history, *context.blocks))
+    shown = [each.text for each in context.history] + [each.text for each in context.blocks]
     sources = " ".join((context.written, old, *stored, *shown))
     own = _NUMBER.findall(sources.lower())  # house numbers and postal codes, which are no amounts
     validate_free_text(context, _NUMBER.sub(lambda e: "1" if e[0].lower() in own else e[0], new))
-    has_places = context.delivery.needs_place
-    text = places.complete_address(old, new) if has_places else new
+    text = places.complete_address(old, new) if context.delivery.needs_place else new
     if _names(old) == _tokens(old):  # without a number, it was no whole address
         return text
     names, old_names = _names(text), _names(old) - _names(context.delivery.home_city)
-    regions = [each.region.label for each in places.find_places(text)] if has_places else []
+    regions = places.find_places(text) if context.delivery.needs_place else ()
     if len(names & old_names) >= 0.75 * len(old_names):  # a correction
-        allowed = " ".join((sources, *regions, *places.TITLES, "no nomor jl jalan"))
+        allowed = " ".join((sources, *(each.region.label for each in regions), *_FORMAT_WORDS))
         if added := _tokens(text) - _tokens(allowed):
             raise UnsafeFreeText(f"They did not write: {', '.join(sorted(added))}")
         return text
@@ -85,9 +85,8 @@ def _paired_pin(address: str, parts: Sequence[ChatPart], at: int) -> SharedLocat
     if any(each + 1 in pins for each in pins) or at in others:
         return None
     # Each pin follows its address, or each precedes it. Only one of the two may fit.
-    starts = others or range(len(parts))
-    fitting = [step for step in (1, -1) if all(each - step in (at, *starts) for each in pins)]
-    steps = [each for each in fitting if at + each in pins]
+    starts = (at, *(others or range(len(parts))))
+    steps = [n for n in (1, -1) if at + n in pins and all(each - n in starts for each in pins)]
     is_shared = len(pins) == 1 and steps == [-1] and at - 2 in others
     return parts[at + steps[0]].pin if len(steps) == 1 and not is_shared else None
 

@@ -18,8 +18,7 @@ _RECENT: Final = text(
     """
     SELECT body, content, answered_by, answered_how FROM messages
     WHERE tenant_id = :tenant AND conversation_id = :conversation AND direction = 'in'
-      AND kind = 'message' AND revoked_at IS NULL
-      AND received_at > platform_now() - interval '1 day'
+    AND kind = 'message' AND revoked_at IS NULL AND received_at > platform_now() - interval '1 day'
     ORDER BY sent_at DESC, inbox_sequence DESC NULLS LAST LIMIT 100
     """
 )
@@ -50,7 +49,7 @@ def _parts(turn: int, body: str | None, content: Any) -> Iterator[ChatPart]:
         return
     for piece in filter(str.strip, re.split(r"(\S*(?:google\.|goo\.gl/|g\.co/)\S*)", body or "")):
         link = find_map_link(piece)
-        yield ChatPart(turn, piece, link and SharedLocation(link))
+        yield ChatPart(turn, piece, SharedLocation(link) if link else None)
 
 
 def _to_location(content: Any) -> SharedLocation | None:
