@@ -184,3 +184,11 @@
       is 78701.]
   wrong: [Your new total would be $989.00.]
   meaning: [The Smart TV 8K alone runs $42.50.]
+- customer: ['cod ya, uang Rp100.000', 'bisa kurang?']
+  products:
+  - [Gamis Aluna, '', 185000, 4]
+  - [Hijab Voal, '', 59000, 4]
+  blocks: ["Gamis Aluna\nCatatan: uang Rp100.000"]
+  correct: [Gamis Aluna tetap Rp185.000 ya Kak.]
+  wrong: [Gamis Aluna untuk Kakak jadi Rp100.000., Ada diskon Rp100.000 buat Kakak.,
+    Gamis Aluna tersedia dengan harga yang Rp59.000.]

@@ -7,6 +7,7 @@ import pytest
 from commerce_agent.application.agent_tools.addresses import (
     AddressFragment,
     checked_address,
+    is_same,
     pins_for,
 )
 from commerce_agent.application.agent_tools.free_text import UnsafeFreeText
@@ -14,6 +15,7 @@ from commerce_agent.application.ports.inbound import ChatPart, SharedLocation
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.value_objects.delivery import Location
 
+BEJI = "Jl. Margonda no. 4, RT 02 RW 03, Beji, Depok"
 SALEM = "7 Oak Road, Apt 4, Salem, OR 97301"
 DEPOK = "Perum Griya Asri C2 no. 4, Depok 16424"
 
@@ -48,6 +50,11 @@ def test_a_correction_changes_only_what_the_customer_wrote(old):
         (SALEM, "7 Oak Road, Apt 5"),
         (DEPOK, "no. 5, bukan 4"),
         (DEPOK, "Surabaya"),
+        (BEJI, "no. 5, Beji, Depok"),
+        (BEJI, "RT 05 RW 03, Beji, Depok"),
+        (BEJI, "nomor rumahnya 5 kak"),
+        (BEJI, "rumah pagar hitam depan masjid"),
+        ("Perum Griya Asri, Beji, Depok", "no. 5, bukan 4"),
     ],
 )
 def test_a_fragment_does_not_replace_an_address(old, new):
@@ -95,3 +102,20 @@ def test_a_pin_belongs_to_the_address_that_it_came_with(chat, of_a, of_b):
     for address, pin in ((A, of_a), (B, of_b)):
         if pin is not None:
             assert set(pins_for(address, parts)) == {PINS[each] for each in pin}
+
+
+def test_the_same_street_in_another_city_is_a_whole_address():
+    new = "Jl. Sudirman 5, Bogor"
+    assert check(new, "Jl. Sudirman 5, Depok", written=new) == new
+
+
+def test_a_pin_beside_another_city_does_not_join_the_earlier_address():
+    other = "satu lagi ke Apartemen Kalibata City Tower B, Jakarta"
+    chat = [ChatPart(0, A, None), ChatPart(1, other, None), ChatPart(1, "", PINS["b"])]
+
+    assert (pins_for(A, chat), pins_for(other, chat)[0]) == ([], PINS["b"])
+
+
+def test_another_number_on_the_same_street_is_another_address():
+    assert is_same("Jl. Margonda 6, Depok", A, "no. 6, bukan 5")
+    assert not is_same("Jl. Margonda 480, Depok", A, "ganti ke kantor aja, Margonda 480")

@@ -42,6 +42,17 @@ def test_the_smallest_matching_place_decides_the_zone(zones, address, zone):
     assert find_route(address, zones, ShippingRule()).zone.name == zone
 
 
+def test_a_city_that_may_end_a_streets_name_gets_a_question():
+    rules = DeliveryRules(zones=(a_zone("Kota Bandung"),), home_city="Kota Bandung")
+    basic, street = ShippingRule(flat_fee=35_000), "Jl. Buah Batu"
+
+    with pytest.raises(PlaceUnclear):
+        find_route(street, rules, basic)
+
+    assert find_route(complete_address(street, "Kota Bandung"), rules, basic).zone
+    assert not find_route(complete_address(street, "Batu"), rules, basic).zone
+
+
 def test_an_address_that_may_be_in_two_zones_gets_a_question(zones):
     with pytest.raises(PlaceUnclear) as raised:
         find_route("Jl. Riau 5, Bandung", zones, ShippingRule())

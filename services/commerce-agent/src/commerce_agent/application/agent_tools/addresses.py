@@ -12,7 +12,7 @@ from shared.kernel.errors import Invalid
 
 _STREET_NAME: Final = re.compile(rf"\b(?:{places.STREET.pattern})\b\W+(?:raya )?(\w+)")
 _NUMBER: Final = re.compile(r"(?i)(?<![^\s.])(?<!\d\.)\d{1,6}(?:[a-z]|-\d{4})?(?=[,.]?(?:\s|$))")
-_FORMAT_WORDS: Final = (*places.TITLES, "no", "nomor", "jl", "jalan")
+_FORMAT_WORDS: Final = (*places.TITLES, "no", "nomor", "jl", "jalan", "rt", "rw")
 
 
 class AddressFragment(Invalid):
@@ -29,18 +29,21 @@ def checked_address(context: AgentContext, new: str, old: str, stored: Sequence[
     own = _NUMBER.findall(sources.lower())  # house numbers and postal codes, which are no amounts
     validate_free_text(context, _NUMBER.sub(lambda e: "1" if e[0].lower() in own else e[0], new))
     text = places.complete_address(old, new) if context.delivery.needs_place else new
-    if _names(old) == _tokens(old):  # without a number, it was no whole address
+    if _names(old) == _tokens(old) and not _streets(old):  # it was no whole address
         return text
     names, old_names = _names(text), _names(old) - _names(context.delivery.home_city)
-    regions = places.find_places(text) if context.delivery.needs_place else ()
+    regions = places.find_places(text)
     if len(names & old_names) >= 0.75 * len(old_names):  # a correction
         allowed = " ".join((sources, *(each.region.label for each in regions), *_FORMAT_WORDS))
         if added := _tokens(text) - _tokens(allowed):
             raise UnsafeFreeText(f"They did not write: {', '.join(sorted(added))}")
         return text
     numbers = _tokens(text) - names
-    is_placed = numbers and len(names) > 2 and (regions or places.POSTAL_CODE.search(text))
-    is_unrelated = len(names - old_names) > 2 and not numbers & _tokens(old)
+    located = (each.name for each in places.read_address(text).mentions if each.regions)
+    own_names = names - {*located, *_FORMAT_WORDS}
+    is_placed = numbers and own_names and (regions or places.POSTAL_CODE.search(text))
+    is_new = len(own_names - old_names) > 2 and not numbers & _tokens(old)
+    is_unrelated = is_new and (regions or (numbers and "," in text))
     if not (is_placed or is_unrelated or _has_other_street(text, old)):
         raise AddressFragment
     return text
@@ -48,7 +51,8 @@ def checked_address(context: AgentContext, new: str, old: str, stored: Sequence[
 
 def is_same(new: str, old: str, said: str) -> bool:
     """Check for one address, perhaps completed, or with a number that ``said`` corrects."""
-    words = _tokens if _names(new) <= _tokens(said) else _names
+    is_retyped = _names(new) <= _tokens(said) or _streets(new) & _tokens(said)
+    words = _tokens if is_retyped else _names
     return words(new) <= words(old) or words(old) <= words(new)
 
 
@@ -68,7 +72,7 @@ def pins_for(address: str, chat: Sequence[ChatPart]) -> list[SharedLocation]:
         first = last if last == chat[-1].turn else chat[at].turn + 1
         since = [each for each in chat if first <= each.turn <= last]
         is_alone = len({each.pin for each in since if each.pin and each.turn == last}) == 1
-        if is_alone and not any(_has_other_street(e.text, address) for e in since if not e.pin):
+        if is_alone and not any(_is_elsewhere(e.text, address) for e in since if not e.pin):
             found.append(pins[-1].pin)
     if typed_in is not None:
         parts = [each for each in chat if each.turn == typed_in]
@@ -79,7 +83,7 @@ def pins_for(address: str, chat: Sequence[ChatPart]) -> list[SharedLocation]:
 def _paired_pin(address: str, parts: Sequence[ChatPart], at: int) -> SharedLocation | None:
     """Return the pin beside the address, among messages that were sent together."""
     pins = [index for index, each in enumerate(parts) if each.pin]
-    others = [i for i, e in enumerate(parts) if not e.pin and _has_other_street(e.text, address)]
+    others = [i for i, e in enumerate(parts) if not e.pin and _is_elsewhere(e.text, address)]
     if at in pins or (len(pins) == 1 and not others):
         return parts[at if at in pins else pins[0]].pin
     if any(each + 1 in pins for each in pins) or at in others:
@@ -91,8 +95,19 @@ def _paired_pin(address: str, parts: Sequence[ChatPart], at: int) -> SharedLocat
     return parts[at + steps[0]].pin if len(steps) == 1 and not is_shared else None
 
 
+def _is_elsewhere(text: str, address: str) -> bool:
+    """Check whether a message names a street or a region in which an address is not."""
+    named, own = ([each.region for each in places.find_places(e)] for e in (text, address))
+    overlaps = any(a.contains(b) or b.contains(a) for a in named for b in own)
+    return _has_other_street(text, address) or bool(named and own and not overlaps)
+
+
 def _has_other_street(text: str, address: str) -> bool:
-    return not _tokens(address).issuperset(_STREET_NAME.findall(text.lower()))
+    return not _streets(text) <= _tokens(address)
+
+
+def _streets(text: str) -> set[str]:
+    return set(_STREET_NAME.findall(text.lower()))
 
 
 def _tokens(text: str) -> set[str]:

@@ -269,6 +269,13 @@ def _contradicts(rival: _Path, best: _Path) -> bool:
     return False
 
 
+def may_be_street(address: str) -> bool:
+    """Check that an address names only a city, which may end a street's name: "Jl. Buah Batu"."""
+    certain = _paths([each for each in read_address(address).mentions if not each.follows])
+    levels = {each.region.level for each in find_places(address)}
+    return bool(levels) and max(levels) <= Level.CITY and not any(certain)
+
+
 def find_regions(entry: str) -> list[Region]:
     """Return the regions that an entry of a zone means. A district's name means the district."""
     regions = [each.region for each in find_places(entry)]
@@ -310,7 +317,7 @@ def _is_one_place(text: str) -> bool:
 
 def complete_address(old: str, new: str) -> str:
     """Join a street and its place if they came separately. Otherwise ``new`` replaces ``old``."""
-    before = [each.region for each in find_places(old)]
+    before = [] if may_be_street(old) else [each.region for each in find_places(old)]
     answer = new.removeprefix(old).strip(", ")
     districts = {e.ancestor(Level.DISTRICT) for e in before}
     names = {name_key(n) for e in districts if e.level is Level.DISTRICT for n in (e.name, e.label)}
@@ -324,4 +331,4 @@ def complete_address(old: str, new: str) -> str:
     fits = not before or any(a.contains(b) or b.contains(a) for a in before for b in now)
     if not (fits and is_place_only(new)):
         return new
-    return old if old.lower().endswith(new.lower()) else f"{old}, {new}"
+    return old if before and old.lower().endswith(new.lower()) else f"{old}, {new}"

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Final
 
-from commerce_agent.domain.services.delivery.places import Place, find_places
+from commerce_agent.domain.services.delivery.places import Place, find_places, may_be_street
 from commerce_agent.domain.services.delivery.regions import Level
 from commerce_agent.domain.services.delivery.rules import Coverage, DeliveryRules, Zone
 from commerce_agent.domain.services.pricing import ShippingRule
@@ -83,6 +83,8 @@ def find_route(address: str, rules: DeliveryRules, basic: ShippingRule) -> Route
     if not rules.needs_place:
         return Route()
     places = find_places(address)
+    if may_be_street(address):
+        places = tuple(dict.fromkeys((*places, *find_places(rules.home_city))))
     routes = {route for place in places for route in _routes(place, rules, basic)}
     if len(routes) != 1:
         raise PlaceUnclear(places)

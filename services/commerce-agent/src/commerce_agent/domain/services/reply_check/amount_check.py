@@ -37,7 +37,7 @@ _RESULT = re.compile(r"(?:=|\b(?:jadi\w*|total\w*|comes?\sto|makes?))[\s:]*\Z", 
 _BELOW = words(r"di\s?bawah | kurang\sdari | under | below | less\sthan")
 _EXCLUDES = words(r"belum | blm | sebelum | luar | tanpa | plus | before | excl\w* | without | not")
 _PRICE = words(r"\w*harga\w* | price\w* | costs? | cuma | hanya | just | only")
-_BY_PRICE = re.compile(r"\bdengan \w+ yang \Z")
+_BY_PRICE = re.compile(r"\bdengan (?!harga)\w+ yang \Z")
 """Another product that is told apart by its price: "cocok dengan hijab yang Rp59.000"."""
 _REFERS_BACK = words(r"\w+nya | it")
 _TIMES = re.compile(r"(\d{1,5})\s?(?:[a-z]+\s)?(?:[x×@]|kali)\s?¤|¤\s?(?:[x×]|kali)\s?(\d{1,5})")

@@ -41,9 +41,9 @@ from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, 
 TOTALS = frozenset({AmountRole.TOTAL, AmountRole.SUBTOTAL})
 _MAX_SUMS = 5000
 _TYPED = re.compile(
-    r"\b(?:\w*price\w*|amount|(?:sub)?total|rates|options|vouchers|description|name)\b"
+    r"\b(?:\w*price\w*|amount|(?:sub)?total|rates|options|vouchers?|description|name|note)\b"
 )
-"""The fields of results whose amounts have facts of their own."""
+"""The fields of results whose amounts have facts of their own, or are the customer's."""
 _CAP = words(r"maks\w* | max\w* | hingga | s[./]d | paling\s\w+ | up\sto | at\smost | capped")
 _ADDED = words(r"pajak\w* | ppn | pb1 | biaya\w* | tambah\w* | tax | vat | fee | \w*charge | extra")
 _WITHOUT = words(r"(?:sebelum|belum|tanpa|luar|before|without)(?:\stermasuk|\sthe)?\s\w+")
@@ -106,11 +106,14 @@ class Derivation:
         taken = {e.value for e in current} | {e.price for e in evidence.index.products}
         texts = [(name, text) for name, text in evidence.fields if not _TYPED.search(name)]
         texts += [("", line) for block in facts.blocks for line in block.splitlines()]
+        # blocks and results repeat what the customer wrote, such as a note about her cash
+        written = {each.value for text in evidence.customer for each in text.amounts}
         found = list(facts.amounts)
         for name, text in texts:
             role = AmountRole.TOTAL if "total" in (name or text).lower() else AmountRole.OTHER
             for each in find_amounts(text, evidence.currency):
                 is_money = each.value.isdigit() and not text[each.start].isdigit()
+                is_money &= each.value not in written or role is AmountRole.TOTAL
                 if is_money and (
                     name or not ((is_stale and role in TOTALS) or int(each.value) in taken)
                 ):
