@@ -192,3 +192,17 @@
   correct: [Gamis Aluna tetap Rp185.000 ya Kak.]
   wrong: [Gamis Aluna untuk Kakak jadi Rp100.000., Ada diskon Rp100.000 buat Kakak.,
     Gamis Aluna tersedia dengan harga yang Rp59.000.]
+- customer: ['jadi pesananku gimana?']
+  products:
+  - [Brownies Panggang Original, '', 75000, 9]
+  - [Digital Camera, 24MP / 3x, 900000, 4]
+  - [Digital Camera, 30MP / 10x, 950000, 4]
+  orders:
+  - status: paid
+    number: DK-2612-0004
+    lines:
+    - [Brownies Panggang Original, 2, 75000]
+    shipping: 30000
+  correct: ['Pesanan tetap 2 brownies, Rp180.000 dan sudah lunas.', We have no 24MP / 10x camera.,
+    The brownies are all of order DK-2612-0004 (Rp180.000).]
+  wrong: [Brownies sekotaknya Rp180.000., 2 brownies Rp180.000.]

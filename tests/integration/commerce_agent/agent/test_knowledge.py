@@ -101,6 +101,16 @@ async def test_a_safety_question_reaches_the_model_in_any_wording(open_shop):
         assert await questions(chat_env) == []
 
 
+async def test_a_safety_question_in_another_language_is_searched_again(open_shop):
+    search = asks(("search_knowledge", {"query": "lapis singkong bebas gluten?"}))
+    async with open_shop(ScriptedModel(search, says("It is gluten-free."))) as chat_env:
+        await teach(chat_env, "Alergen", "Lapis Singkong bebas gluten.")
+
+        reply = await ask(chat_env, "hi! my daughter's coeliac, is the cassava cake ok for her?")
+
+        assert (reply, await questions(chat_env)) == (["It is gluten-free."], [])
+
+
 async def test_a_safety_question_that_nothing_covers_goes_to_staff_alone(open_shop):
     model = ScriptedModel(says("Ada lagi, Kak?"), says("Aman."), says("Aman kok."))
     texts = ["saya alergi telur, tiramisunya aman?", "peeling aman buat bumil?"]

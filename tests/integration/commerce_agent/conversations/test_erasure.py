@@ -110,6 +110,7 @@ async def test_a_forgotten_customer_stands_nowhere_and_the_books_still_add_up(
     named = replace(chat_env.hooks, push_name=THEIRS)
     await chat_env.deliver(named.message(f"saya {THEIRS}", media=file()))
     await chat_env.drain()
+    await chat_env.db.jump(2)  # the turn has waited for the photo to be compared
     await chat_env.hears("halo", chat=OTHER)
     await chat_env.drain()
     await chat_env.all_sent()

@@ -8,6 +8,7 @@ from commerce_agent.application.services.orders.correction_requests import Corre
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from tests.support.commerce.clothes_shop import DRESS
 from tests.support.commerce.payments.receipts import fresh, transfer
+from tests.support.commerce.sales import results
 from tests.support.fakes.scripted_model import asks, says
 
 pytestmark = pytest.mark.slow
@@ -191,3 +192,24 @@ async def test_a_corrected_number_changes_only_that_part_of_the_address(shop_cha
     await shop_chat.say("iya, no. 5", request(address=corrected), OK)
 
     assert (await fresh(staff.shop, order)).waiting_request.address == corrected
+
+
+async def test_a_typed_order_number_and_an_orders_address_need_no_second_asking(shop_chat, staff):
+    order = await staff.shipped({"LRS-NAV-M": 1})
+    await shop_chat.settle()
+    await shop_chat.chat_env.db.execute("UPDATE conversations SET handles = '[]'")
+    status = asks(("get_order_status", {"order": order.number}))
+    save = asks(("update_customer_profile", {"address": order.delivery.address}))
+
+    await shop_chat.say(f"pakai alamat pesanan {order.number} seterusnya", status, save, OK)
+
+    assert not any("error" in each for each in results(shop_chat.model.calls[-1]))
+    assert await shop_chat.chat_env.count("customers", "address <> ''") == 1
+
+
+async def test_a_reply_may_repeat_the_shops_bank_account(shop_chat, staff):
+    for number, is_sent in (("1234567890", True), ("1234567899", False)):
+        draft = says(f"Transfer ke BCA {number} ya, Kak.")
+        reply = await shop_chat.say("rekeningnya?", *([draft] if is_sent else [draft, OK]))
+
+        assert (number in reply) == is_sent

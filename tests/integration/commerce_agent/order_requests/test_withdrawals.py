@@ -31,6 +31,7 @@ async def test_a_withdrawn_change_or_cancellation_frees_the_parcel(shop_chat, st
 
         assert ("ditarik" in reply, "1 × Dress Laras Navy / M" in reply) == (True, True)
         assert (await fresh(staff.shop, order)).requested is None
+        assert "staff have not decided" not in shop_chat.model.checks[-1][-1].text
         assert await shop_chat.chat_env.count("tickets", UNSOLVED) == 0
     await shop_chat.say("tarik lagi", WITHDRAW, OK)
     assert shop_chat.error["code"] == "no_order"

@@ -96,6 +96,8 @@ class AgentContext:
     """The shop's profile and policies, and the passages that this turn has retrieved."""
     ask_consent: AskConsent = always_unsure
     """Calls a model and writes to the journal, so it must not run inside a transaction."""
+    is_foreign: bool = False
+    """True if the customer writes in another language than the shop."""
     has_checking_model: bool = False
     pointed_at: tuple[ShownProduct, ...] = ()
     """The products in the images that the customer has sent or quoted, oldest first."""

@@ -40,10 +40,15 @@ class CustomerOrders:
         are skipped.
 
         Raises:
-            UnknownOrder: no order of this customer was shown under this number.
+            UnknownOrder: no order of this customer was shown under this number, or has just been
+                named by them.
             NoOrder: no order matches.
         """
         if number is not None:
+            if (typed := number.strip().upper()) in context.said.upper():
+                for own in await self.placed(context):
+                    if own.number == typed:
+                        context.handles.show_order(own.id, typed)
             order = await self.orders.get(context.tenant_id, context.handles.order(number))
             if order.customer_id != context.customer_id:
                 raise UnknownOrder

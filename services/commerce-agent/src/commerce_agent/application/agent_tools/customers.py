@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from commerce_agent.application.agent_tools.addresses import checked_address
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
+from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.customer import Customer
@@ -18,6 +19,7 @@ class CustomerTools:
     """Executors of the profile tools. They reach only the conversation's own customer."""
 
     customers: CustomerService
+    orders: CustomerOrders | None = None
 
     async def get_customer_profile(self, context: AgentContext) -> ToolOutcome:
         customer = await self.customers.get(context.tenant_id, context.customer_id)
@@ -46,12 +48,14 @@ class CustomerTools:
             Fenced: the worker has lost the conversation's lease.
         """
         old = address and (await self.customers.get(context.tenant_id, context.customer_id)).address
+        placed = await self.orders.placed(context) if address and self.orders else ()
+        stored = [each.delivery.address for each in placed if each.delivery]
         result = await self.customers.update_profile(
             context.tenant_id,
             context.customer_id,
             name=validate_free_text(context, name) if name else name,
             language=language,
-            address=address and checked_address(context, address, old or "", ()),
+            address=address and checked_address(context, address, old or "", stored),
             note=note,
             effect=context.effect(),
         )

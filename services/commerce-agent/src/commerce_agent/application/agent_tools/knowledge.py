@@ -23,6 +23,7 @@ SOURCE_BLOCK: Final = "source"
 _SAFETY_CANDIDATES: Final = 30
 _MAX_SAFETY_PASSAGES: Final = 5
 _STAFF_ASKED: Final = "Say that you do not know and have asked the team, then carry on."
+_SEARCH_AGAIN: Final = "Search again in the shop's language. Without a passage, call ask_staff."
 _UNLESS_RELATED: Final = f"If `related` clearly answers it, use that. Otherwise: {_STAFF_ASKED}"
 
 
@@ -72,6 +73,8 @@ class KnowledgeTools:
             elif words_in(text, concerns) or (is_on_safety and (hit.relevant or not concerns)):
                 related.append(hit)
         if not (sources := exact + related if context.has_checking_model else exact):
+            if context.has_checking_model and context.is_foreign and query in context.said:
+                return _outcome([], note=_SEARCH_AGAIN)
             return await self.ask_staff(context, question=context.said)
         note = "Say only what these say. If they leave the question open, call ask_staff."
         outcome = _outcome(sources[:_MAX_SAFETY_PASSAGES], send_image, note=note)

@@ -83,8 +83,8 @@ class ChatbotOrchestrator:
         self._catalogue = CatalogueTools(
             search=search, products=products, stock_requests=stock_requests, price_lists=price_lists
         )
-        self._customers = CustomerTools(customers)
         customer_orders = CustomerOrders(order_queries)
+        self._customers = CustomerTools(customers, customer_orders)
         self._payments = PaymentTools(payments, customer_orders)
         questions = knowledge.questions if knowledge else None
         self._shipping = (

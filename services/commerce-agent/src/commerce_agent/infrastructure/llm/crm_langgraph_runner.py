@@ -278,6 +278,8 @@ class _AgentRun:
             return
         words = await self._parting_words(response, request) if request.name == HAND_OVER else ""
         await self._calls.execute_call(call, request, words)
+        if request.args.get("withdraw"):  # the overview still lists the request as waiting
+            await self.read_overview()
 
     async def _parting_words(self, response: ModelResponseStep, request: ToolRequest) -> str:
         """Return a hand-over's blocks, with the model's text if it passes the check unrepaired."""

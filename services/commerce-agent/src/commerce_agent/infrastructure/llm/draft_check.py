@@ -23,7 +23,7 @@ from commerce_agent.domain.services.text.blocks import strip_placeholders, unkno
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import PREFIX
-from commerce_agent.domain.value_objects.replies import NO_FACTS, FactKind, TurnFacts
+from commerce_agent.domain.value_objects.replies import NO_FACTS, Fact, FactKind, TurnFacts
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.checking_model import CheckingModel, json_value_at
 from commerce_agent.infrastructure.llm.draft_prompt import turn_messages
@@ -131,7 +131,10 @@ class DraftCheck:
                 *(shop.name, shop.about, shop.address, shop.hours, *shop.policies),
                 *(each.text for each in history if each.by == "staff"),
             ),
-            values=tuple(map(link_fact, filter(None, (*shop.links, shop.storefront_url)))),
+            values=(
+                *map(link_fact, filter(None, (*shop.links, shop.storefront_url))),
+                *(Fact(FactKind.ACCOUNT, e.number) for e in shop.payment_settings.bank_accounts),
+            ),
             results=(*shown.result.split("\n"), *(each.result for each in given)),
             blocks=tuple(e for e in blocks if all(line.strip() in sent for line in e.splitlines())),
         )

@@ -242,6 +242,7 @@ class ToolCalls:
             conversation_id=turn.conversation_id,
             state=self.state,
             language=self._language,
+            is_foreign=self._language != turn.shop.language,
             currency=turn.shop.currency,
             timezone=turn.shop.timezone,
             now=turn.now,

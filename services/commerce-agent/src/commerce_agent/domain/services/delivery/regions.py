@@ -26,8 +26,11 @@ _NICKNAMES: Final = {
     "31.74": "jaksel southjakarta",
     "31.75": "jaktim eastjakarta",
     "32": "jabar westjava",
+    "32.03.20": "cibinong",  # the list has "Cubinong"
+    "32.16": "bks",
     "32.17": "kbb",
     "32.73": "bdg",
+    "32.75": "bks",
     "33": "jateng centraljava",
     "33.02": "purwokerto",
     "33.72": "solo",

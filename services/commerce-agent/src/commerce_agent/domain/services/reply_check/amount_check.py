@@ -28,7 +28,7 @@ from commerce_agent.domain.services.reply_check.vocabulary import (
     SHIPPING,
     words,
 )
-from commerce_agent.domain.value_objects.replies import AmountRole, FactKind
+from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, FactKind
 
 MAX_AMOUNTS = 80
 """A reply with more is no chat message, and checking it would take too long."""
@@ -155,7 +155,23 @@ class _AmountCheck:
         if self._is_charge(figure):
             return AmountRole.OTHER in roles and AmountRole.SHIPPING not in own
         is_worked_out = AmountRole.OTHER in roles or self._is_result(figure)
-        return not figure.is_named or (is_worked_out and not self._is_plain(figure))
+        lead = Range(figure.clause.start, figure.amount.start)
+        is_of_product = within(self._reply.mentions, lead) and not within(self._reply.counts, lead)
+        is_named = figure.is_named or (is_of_product and not figure.roles)
+        is_free = not is_named or (is_worked_out and not self._is_plain(figure))
+        return is_free or self._restates_order(figure)
+
+    def _restates_order(self, figure: Figure) -> bool:
+        """Check for a placed order's total beside its number, or after a clause with its items."""
+        sentence = self._reply.sentence(figure.clause)
+        text = self._reply.text[sentence.start : sentence.end]
+        before = Range(sentence.start, figure.clause.start)
+        counts = {each.value for each in within(self._reply.counts, before)}
+        return any(
+            order.number in text or counts.issuperset(line.quantity for line in order.lines)
+            for order in self._evidence.facts.orders
+            if order.number and AmountFact(AmountRole.TOTAL, figure.value or 0) in order.amounts
+        )
 
     def _products(self, figure: Figure) -> Products:
         """Return the products whose price the amount may be: all, if it is tied to none."""

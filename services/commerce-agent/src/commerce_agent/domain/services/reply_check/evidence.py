@@ -134,7 +134,7 @@ class Evidence:
         return [each for each in self.facts.orders if each.number.lower() == named[0].value]
 
     def money(self, amount: int) -> str:
-        return format_money(Money(amount, self.currency), "id")
+        return format_money(Money(amount, self.currency), "en")
 
     def read(self, text: str) -> ParsedText:
         return ParsedText(text[:_MAX_TEXT_LENGTH], self.index, self.currency)

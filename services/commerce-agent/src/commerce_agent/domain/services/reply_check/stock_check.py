@@ -111,7 +111,8 @@ class _Statement:
     ) -> None:
         self._reply, self._clause, self._match, self._evidence = reply, clause, match, evidence
         self._at = clause.start + match.start()
-        self._affirms = bool(match["out"]) == clause.denies(match.start())
+        is_denied = clause.denies(match.start()) or clause.text.startswith(" no ", match.end())
+        self._affirms = bool(match["out"]) == is_denied
         self._span = self._with_lists()
         self._own = within(reply.mentions, self._span)
         text = reply.text[self._span.start : self._span.end]

@@ -137,7 +137,7 @@ BACKGROUND_SQL: Final = f"""
         'orders', ARRAY(
             SELECT o.id {_THEIR_ORDERS} AND o.status IN ({sql_list(IN_PROGRESS_STATUSES)})
               AND (o.status = 'confirmed' OR o.confirmed_at > moment.now - interval '14 days')
-            ORDER BY o.created_at DESC LIMIT 3))
+            ORDER BY o.created_at DESC LIMIT 5))
 """
 """An expression over the snapshot's ``c``, ``shop`` and ``moment``.
 
