@@ -30,7 +30,7 @@ pytestmark = pytest.mark.slow
 
 FIRST_SEED, LAST_SEED = map(int, os.environ.get("MONEY_SEEDS", "1-2").split("-"))
 STEPS = 110
-OPENING = "place pay_in_full next_day reverse pay_a_part cancel_and_release_the_deposit".split()  # noqa: SIM905
+OPENING = "place pay_in_full next_day reverse pay_a_part cancel_and_release_the_deposit".split()  # noqa: SIM905 - shorter
 """Every seed begins with these steps, so that the mutants which they catch need no luck."""
 RULES = [
     r for each in (orders, payments, payment_methods, books, vouchers, returns) for r in each.RULES

@@ -19,7 +19,7 @@ class ProbeOutcome:
     code: str | None = None
     detail: str | None = None
     sees_images: bool | None = None
-    """Whether the model read the test image; ``None`` if none was sent."""
+    """True if the model read the test image; ``None`` if none was sent."""
 
     def body(self) -> dict[str, Any]:
         return asdict(self)

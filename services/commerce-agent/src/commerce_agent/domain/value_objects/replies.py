@@ -91,7 +91,7 @@ class ProductFact:
     """Pairs of a minimum quantity and its unit price."""
     is_made_to_order: bool = False
     saving: int = 0
-    """How far ``price`` is below the regular price, in a sale or for a reseller."""
+    """The regular price less ``price``, in a sale or for a reseller."""
 
     @property
     def in_stock(self) -> bool | None:

@@ -17,7 +17,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     JournalStep,
     Turn,
 )
-from commerce_agent.domain.services.text.message_text import mentions_image
+from commerce_agent.domain.services.text.message_text import quotes_image
 from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.infrastructure.llm.journal_view import (
     Exchange,
@@ -121,9 +121,10 @@ def _turn(
 
 def _customer_message(step: CustomerMessageStep, images: ImageDataUrls) -> HumanMessage:
     text = wrap_customer_text(step.text)
+    has_image = step.picture or step.content_type == "image" or quotes_image(step.text)
     if step.is_untranscribed:
         text = f"{text}\n{VOICE_NOTE}"
-    elif (step.picture or mentions_image(step.text)) and not (step.picture in images or step.shows):
+    elif has_image and not (step.picture in images or step.shows):
         text = f"{text}\n{UNSEEN_NOTE}"
     return _with_image(text, step, images)
 

@@ -117,7 +117,7 @@ def reply_blocks(
 
 
 def hand_over_blocks(steps: Sequence[JournalStep]) -> tuple[Block, ...]:
-    """Return `blocks` without a recap, whose yes nobody would take, and a QR code's text."""
+    """Return `blocks` without a recap, which can no longer be confirmed, or a QR code's text."""
     # the hand-over itself confirms a placed order
     results = (e for e in tool_result_steps(steps) if e.request.name == CONFIRM or e.images)
     left_out = {each.name for done in results for each in done.blocks if each.text}

@@ -92,7 +92,7 @@ class AttachmentDownloader:
     store: MediaStore
     announcements: ChangeNotifier
     transcribes: bool = False
-    """Whether voice notes are transcribed even if the shop's model takes no audio."""
+    """True if voice notes are transcribed even if the shop's model takes no audio."""
     ads: AdImages | None = None
     receipts: ReceiptReader | None = None
 

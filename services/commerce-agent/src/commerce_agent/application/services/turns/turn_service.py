@@ -48,7 +48,7 @@ class TurnService:
     rng: random.Random = field(default_factory=random.Random)
     new_worker: Callable[[], UUID] = new_id
     awaits_transcripts: bool = False
-    """Whether a turn waits for transcripts even if the shop's model takes no audio."""
+    """True if a turn waits for transcripts even if the shop's model takes no audio."""
     public_url: str = ""
     """The gateway's address, for links to a shop's public catalogue."""
 

@@ -88,11 +88,10 @@ def describes_file(text: str) -> bool:
     return without_quote(text).startswith(marks)
 
 
-def mentions_image(text: str) -> bool:
-    """Check whether a message, as rendered for the agent, carries or quotes an image."""
+def quotes_image(text: str) -> bool:
+    """Check whether a message, as rendered for the agent, quotes an image."""
     label = _LABEL.match(match[1]) if (match := _QUOTE.match(text)) else None
-    name = _NAMES["image"]
-    return without_quote(text).startswith(f"[{name}") or (label is not None and name in label[0])
+    return label is not None and _NAMES["image"] in label[0]
 
 
 def text_for_agent(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:
