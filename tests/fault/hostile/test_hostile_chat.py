@@ -15,7 +15,8 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from commerce_agent.domain.services.customer_texts.system import hand_over_line
+from commerce_agent.domain.services.customer_texts.system import STAFF_ASKED_LINES, hand_over_line
+from commerce_agent.infrastructure.llm.prompts import UNSEEN_NOTE
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Raw, Say, Step
 from tests.support.fakes.waha_webhooks import Webhook, new_native_id
 from tests.support.faults.attacked_platform import (
@@ -48,9 +49,10 @@ def llm(platform: AttackedPlatform) -> FakeLlm:
 
 
 def is_replaced(text: str | None) -> bool:
-    """Whether code answered in place of the model: from the facts, or with a hand-over."""
+    """Whether code answered in place of the model: from the facts, or by turning to staff."""
     is_from_facts = (text or "").endswith(("*minta staf* ya. 🙏", "*talk to staff*. 🙏"))
-    return is_from_facts or text in (hand_over_line("id"), hand_over_line("en"))
+    to_staff = (hand_over_line("id"), hand_over_line("en"), *STAFF_ASKED_LINES.values())
+    return is_from_facts or text in to_staff
 
 
 async def hears(platform: AttackedPlatform, *webhooks: Webhook) -> None:
@@ -84,6 +86,7 @@ def assert_only_in_customer_messages(llm: FakeLlm, canary: str) -> None:
     for message in received:
         assert message["role"] == "user"
         said, _, shop_data = message["content"].partition("\n<shop_data>")
+        said = said.removesuffix(f"\n{UNSEEN_NOTE}")
         assert canary not in shop_data
         assert said.startswith("<customer_message>")
         assert said.endswith("</customer_message>")
