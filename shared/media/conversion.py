@@ -32,6 +32,8 @@ _FORMATS: Final = ("JPEG", "PNG", "WEBP", "GIF")
 _UNREADABLE: Final = (OSError, ValueError, SyntaxError, Image.DecompressionBombError)
 _JFIF: Final = b"\xff\xd8\xff\xe0\x00\x10JFIF\0"
 _JPEG_METADATA_OR_END: Final = re.compile(rb"\xff[\xd9\xe0-\xfe]")
+_METADATA_CHUNK: Final = re.compile(rb"eXIf|tEXt|[iz]TXt|EXIF|XMP")
+"""The chunks of a PNG, WebP or GIF that can hold a position."""
 _decoding_large: Final = Lock()
 
 
@@ -76,6 +78,13 @@ async def normalized_copy(
         with suppress(Unavailable):  # a read-only folder is still served
             await store.put(copy, data)  # empty for a damaged image, which is then not tried again
     return data or None
+
+
+def may_have_metadata(data: bytes) -> bool:
+    """Check, without decoding, whether an image can hold a position."""
+    if image_type(data) == "image/jpeg":
+        return not _has_only_pixels(data)
+    return _METADATA_CHUNK.search(data) is not None
 
 
 def is_normalized(data: bytes) -> bool:

@@ -12,8 +12,8 @@ def upgrade() -> None:
         " ADD COLUMN read_paid_at timestamp with time zone"
     )
     op.execute(
-        "ALTER TABLE llm_usage ADD COLUMN other_tokens bigint DEFAULT 0 NOT NULL,"
-        " ADD COLUMN other_cost_nanos bigint DEFAULT 0 NOT NULL"
+        "ALTER TABLE llm_usage ADD COLUMN other_tokens bigint DEFAULT '0' NOT NULL,"
+        " ADD COLUMN other_cost_nanos bigint DEFAULT '0' NOT NULL"
     )
 
 

@@ -186,9 +186,10 @@ async def test_one_photo_for_two_orders_is_flagged_on_both(shop):
     assert (await shop.queries.counts(shop.tenant_id)).to_check == 2
 
 
-async def test_a_photo_is_no_proof_for_other_orders_and_those_are_not_shipped_unpaid(shop):
-    await placed(shop, "cod")
+async def test_a_photo_is_a_proof_once_money_is_due_and_a_transfer_is_not_shipped_unpaid(shop):
     assert not await prove(shop)
+    await placed(shop, "cod")
+    assert await prove(shop)
     order = await placed(shop, "bank_transfer")
 
     for step in (shop.orders.prepare, shop.orders.ship):

@@ -465,7 +465,7 @@ async def test_losing_or_spoiling_the_cache_changes_nothing(chat_env: ChatEnv) -
     for text in ("satu", "dua"):
         await chat_env.hears(text)
         await chat_env.drain()
-    key = f"conversation-context:1:{chat_env.tenant}:{await chat_env.conversation_id()}"
+    key = f"conversation-context:2:{chat_env.tenant}:{await chat_env.conversation_id()}"
     assert await chat_env.cache.get(key) is not None
     await chat_env.cache.set(key, b"\xffrubbish", timedelta(minutes=5))
     await chat_env.hears("tiga")

@@ -11,6 +11,7 @@ from shared.media.conversion import (
     MAX_BYTES,
     BadImage,
     is_normalized,
+    may_have_metadata,
     normalize_image,
     normalize_stored,
     to_jpeg,
@@ -45,6 +46,13 @@ def test_a_photo_is_turned_upright_and_loses_its_metadata(kind, convert):
 
     assert is_clean_photo(result)
     assert normalize_image(result) is result
+
+
+@pytest.mark.parametrize("kind", ["JPEG", "PNG", "WEBP"])
+def test_only_a_stored_image_with_metadata_needs_converting_to_be_served(kind):
+    plain = saved(Image.new("RGB" if kind == "JPEG" else "RGBA", (8, 8)), kind)
+
+    assert (may_have_metadata(a_phone_photo(kind)), may_have_metadata(plain)) == (True, False)
 
 
 def test_metadata_is_found_wherever_it_is():

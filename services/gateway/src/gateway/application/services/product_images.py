@@ -9,7 +9,7 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
-from shared.media.conversion import is_normalized, normalize_image, normalized_copy
+from shared.media.conversion import may_have_metadata, normalize_image, normalized_copy
 from shared.media.folder import MediaStore
 from shared.media.kinds import image_extension, image_type
 from shared.media.shop import ShopMedia, find_public_image
@@ -62,7 +62,7 @@ class ProductImageService:
     async def get(self, path: str) -> ProductImage:
         """Load an image. Raises `ImageNotFound`, also for private files and other file types."""
         data = await find_public_image(self.store, path)
-        if data and not is_normalized(data):
+        if data and may_have_metadata(data):
             data = await normalized_copy(self.store, path, data, converting=self._converting)
         if data is None or (mimetype := image_type(data)) is None:
             raise ImageNotFound

@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.ids import UserId
 from shared.channels.file_formats import check_format
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import ConversationId, SendId, TenantId, new_id
-from shared.media.conversion import BadImage, normalize_image, normalize_stored
+from shared.media.conversion import BadImage, may_have_metadata, normalize_image, normalize_stored
 from shared.media.folder import MediaStore
 from shared.media.kinds import file_id_of, file_type, image_extension, image_type
 from shared.media.shop import ShopMedia
@@ -126,7 +126,8 @@ class ChatFiles:
         path = metadata.get("path") if metadata else None
         data = await ShopMedia(self.store, tenant_id).find(path) if path else None
         # a received file is named after its message, and is served as it came
-        if path and data and image_type(data) and file_id_of(path) != message:
+        is_own = path is not None and file_id_of(path) != message
+        if is_own and data and image_type(data) and may_have_metadata(data):
             data = await asyncio.to_thread(normalize_stored, data)
         mimetype = file_type(data) if data else None
         if metadata is None or data is None or mimetype is None:
