@@ -228,7 +228,8 @@ async def test_money_that_staff_record_gets_one_receipt(shop, method, name, char
     await with_unique_amounts(shop)
     order = await placed(shop, method)
 
-    if await prove(shop):
+    if order.needs_proof:
+        assert await prove(shop)
         await shop.proofs.approve(shop.tenant_id, order.id, actor="Dewi")
     else:
         await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
