@@ -3,6 +3,7 @@
 import re
 
 from commerce_agent.application.services.inbound.attachments import store_attachment
+from commerce_agent.application.services.returns.return_service import ReturnService
 from shared.kernel.ids import new_id
 from shared.media.folder import MediaFolder
 from tests.support import rows
@@ -105,6 +106,22 @@ async def test_a_cheaper_exchange_shows_the_money_to_give_back(http, dresses, ag
     original = await text_of(http, f"/console/orders/{order['id']}", agent)
     assert "Exchanged ·" in original
     assert "Return or exchange items" not in original
+
+
+async def test_the_page_of_a_return_opens_while_the_return_is_being_completed(
+    http, dresses, agent, monkeypatch
+):
+    url = page_of(await dresses.received(await dresses.shipped(M=1), "M", "S"))
+    refund_shares = ReturnService.refund_shares
+
+    async def complete_first(returns, tenant_id, return_id):
+        await returns.replace(tenant_id, return_id, actor="Rina")
+        return await refund_shares(returns, tenant_id, return_id)
+
+    monkeypatch.setattr(ReturnService, "refund_shares", complete_first)
+
+    assert (await http.get(url, headers=agent)).status_code == 200
+    assert "Exchanged" in await text_of(http, url, agent)
 
 
 async def test_staff_are_reminded_of_the_couriers_money_before_they_replace(http, dresses, owner):

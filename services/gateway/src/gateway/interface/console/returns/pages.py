@@ -1,5 +1,6 @@
 """The list of returns, and a return's page."""
 
+from contextlib import suppress
 from typing import Final, Literal
 
 from fastapi import Response
@@ -7,7 +8,7 @@ from fastapi import Response
 from commerce_agent.application.queries.order_queries import OrderOverviews, OrderQueries
 from commerce_agent.application.queries.return_queries import ReturnQueries
 from commerce_agent.application.services.returns.return_service import ReturnService
-from commerce_agent.domain.entities.order_return import ReturnStatus
+from commerce_agent.domain.entities.order_return import IllegalReturnTransition, ReturnStatus
 from commerce_agent.domain.services.orders.return_progress import return_progress
 from commerce_agent.domain.value_objects.ids import MessageId, ReturnId
 from gateway.crm.dependencies import Service
@@ -61,7 +62,8 @@ async def return_page(
     original = await order_overviews.get(tenant, found.order_id)
     replacement, payout, charge = found.replacement_id, 0, 0
     if found.status is ReturnStatus.RECEIVED:
-        payout = sum(each.amount for each in await returns.refund_shares(tenant, return_id))
+        with suppress(IllegalReturnTransition):  # it has just ended, which refreshes the page
+            payout = sum(each.amount for each in await returns.refund_shares(tenant, return_id))
         charge = await returns.closing_charge(tenant, return_id)
     return await view.page(
         "console/returns/return.html",
