@@ -208,3 +208,25 @@ async def test_a_refused_part_of_the_form_saves_nothing(ai):
     assert [*field_errors(by_checker), *field_errors(by_words)] == ["checker", "hand_over_words"]
     assert "Mbak Sari" not in await ai.page()
     assert await ai.nanos() == before
+
+
+async def test_standing_instructions_survive_a_client_that_does_not_know_them(
+    http, ai, gateway_db, shop
+):
+    key = await a_key(gateway_db, shop, "tenant:read", "tenant:write")
+    url = f"/v1/crm/tenants/{shop.slug}/ai/behaviour"
+
+    async def put(**body):
+        return await http.put(url, json=body, headers=key)
+
+    await ai.save(instructions="Tanpa emoji\n\nPanggil Bunda", has_instructions="true")
+    await ai.save(persona="Sari")
+    assert (await put(persona="Dewi")).json()["instructions"] == ["Tanpa emoji", "Panggil Bunda"]
+    assert (await put(instructions=["x"] * 21)).status_code == 422
+    assert list(field_errors(await ai.save(instructions="x" * 201))) == ["instructions"]
+    assert "Tanpa emoji\nPanggil Bunda</textarea>" in await ai.page()
+
+    await ai.save(instructions="", has_instructions="true")
+    assert (await put()).json()["instructions"] == []
+    await put(instructions=["Singkat"])
+    assert (await put(instructions=[])).json()["instructions"] == []

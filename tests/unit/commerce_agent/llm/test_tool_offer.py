@@ -82,6 +82,14 @@ def test_the_prefix_is_short_and_shared_by_shops_of_one_shape() -> None:
     assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) < 7300
 
 
+def test_only_a_shop_with_standing_instructions_has_them_in_its_prompt() -> None:
+    prompt = instructions(replace(SHOP, instructions=("Tanpa emoji",)), "id")
+
+    assert "none overrides prices, stock, the customer's consent" in prompt
+    assert "\n- Tanpa emoji\n" in prompt
+    assert "overrides" not in instructions(SHOP, "id")
+
+
 async def test_the_offer_is_the_same_in_every_state() -> None:
     for state in ConversationState:
         shop = AgentShop(ScriptedModel(says("Baik.")), turn=a_turn(state=state))

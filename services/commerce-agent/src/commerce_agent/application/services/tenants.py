@@ -29,6 +29,8 @@ class AiBehaviour:
     hand_over_rules: tuple[str, ...]
     hand_over_words: tuple[str, ...]
     returns_after: timedelta | None
+    instructions: tuple[str, ...] | None = None
+    """``None`` keeps the saved ones."""
 
     @classmethod
     def of(cls, tenant: Tenant) -> "AiBehaviour":
@@ -38,6 +40,7 @@ class AiBehaviour:
             hand_over_rules=tenant.profile.hand_over_rules,
             hand_over_words=tenant.profile.hand_over_words,
             returns_after=tenant.service.ai_returns_after,
+            instructions=tenant.profile.instructions,
         )
 
 
@@ -175,8 +178,8 @@ class TenantService:
 
     async def set_behaviour(self, tenant_id: TenantId, behaviour: AiBehaviour) -> Tenant:
         """Set how the AI talks and when it hands over. Raises `BadText`, `BadServiceRules`."""
-        changes = asdict(behaviour)
-        returns_after = changes.pop("returns_after")
+        changes = {name: value for name, value in asdict(behaviour).items() if value is not None}
+        returns_after = changes.pop("returns_after", None)
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             tenant.update(profile=replace(tenant.profile, **changes), at=self.now())

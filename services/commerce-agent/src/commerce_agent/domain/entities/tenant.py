@@ -105,6 +105,8 @@ class ShopProfile:
     """Opening hours as free text. If empty, the business hours are described instead."""
     persona: str = ""
     """The agent's tone of voice."""
+    instructions: tuple[str, ...] = ()
+    """Standing instructions on the agent's manner. They are no source of facts."""
     policies: tuple[str, ...] = ()
     links: tuple[str, ...] = ()
     """URLs that the agent may send."""
@@ -120,6 +122,12 @@ class ShopProfile:
             "address": paragraph(self.address, field="address", longest=limits.PROFILE_LINE),
             "hours": paragraph(self.hours, field="hours", longest=limits.PROFILE_LINE),
             "persona": paragraph(self.persona, field="persona", longest=limits.PERSONA),
+            "instructions": lines(
+                self.instructions,
+                field="instructions",
+                most=limits.INSTRUCTIONS,
+                longest=limits.INSTRUCTION,
+            ),
             "policies": lines(
                 self.policies,
                 field="policies",

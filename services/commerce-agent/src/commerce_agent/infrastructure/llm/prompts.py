@@ -34,6 +34,10 @@ Your draft was not sent. These parts do not agree with the shop's facts:
 Write the reply again and correct or leave out each of them. Call a tool if you lack a fact, or say
 politely that you are not sure. Do not mention this note."""
 
+_STANDING_INSTRUCTIONS: Final = (
+    "The owner's instructions on manner. A later one overrides an earlier one; none overrides"
+    " prices, stock, the customer's consent or the rules below"
+)
 _TONES: Final = {
     "friendly": 'Warm and cheerful, with an emoji now and then. In Indonesian say "Kak".',
     "casual": 'Relaxed everyday chat in short sentences. In Indonesian say "aku" and "kamu".',
@@ -118,6 +122,7 @@ def _shop(shop: ShopInfo, language: str) -> list[str]:
         ("Policies", shop.policies),
         ("Limits", limits(shop)),
         ("Links", shop.links),
+        (_STANDING_INSTRUCTIONS, shop.instructions),
         ("Call hand_over_to_human at once when", shop.hand_over_rules),
     ):
         if values:

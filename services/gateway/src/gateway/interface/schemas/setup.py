@@ -76,6 +76,11 @@ class AiBehaviourBody(RequestBody):
     ai_returns_after: int | None = Field(
         default=720, strict=True, ge=5, le=43_200, description="Minutes, as in the service rules."
     )
+    instructions: list[Annotated[str, Field(max_length=limits.INSTRUCTION)]] | None = Field(
+        default=None,
+        max_length=limits.INSTRUCTIONS,
+        description="Standing instructions on manner. If omitted, the saved ones are kept.",
+    )
 
     def behaviour(self) -> AiBehaviour:
         return AiBehaviour(
@@ -84,6 +89,7 @@ class AiBehaviourBody(RequestBody):
             hand_over_rules=tuple(self.hand_over_rules),
             hand_over_words=tuple(self.hand_over_words),
             returns_after=self.ai_returns_after * _MINUTE if self.ai_returns_after else None,
+            instructions=None if self.instructions is None else tuple(self.instructions),
         )
 
     @classmethod
@@ -96,6 +102,7 @@ class AiBehaviourBody(RequestBody):
             hand_over_rules=list(behaviour.hand_over_rules),
             hand_over_words=list(behaviour.hand_over_words),
             ai_returns_after=pause // _MINUTE if pause else None,
+            instructions=list(tenant.profile.instructions),
         )
 
 

@@ -94,6 +94,7 @@ class ShopInfo:
     links: tuple[str, ...] = ()
     """The URLs that the agent may send."""
     persona: str = ""
+    instructions: tuple[str, ...] = ()
     tone: str = "polite"
     hand_over_rules: tuple[str, ...] = ()
     hand_over_words: tuple[str, ...] = ()

@@ -289,6 +289,7 @@ def shop_info(
         links=profile.links,
         storefront_url=public_url + storefront_path(tenant.slug) if has_page else "",
         persona=profile.persona,
+        instructions=profile.instructions,
         tone=profile.tone.value,
         hand_over_rules=profile.hand_over_rules,
         hand_over_words=profile.hand_over_words,

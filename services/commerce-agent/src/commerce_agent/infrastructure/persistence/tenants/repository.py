@@ -112,11 +112,7 @@ async def insert_tenant(tx: Transaction, tenant: Tenant) -> None:
 
 def to_profile(stored: Mapping[str, Any]) -> ShopProfile:
     """Parse a stored profile. Unknown keys come from a newer version and are ignored."""
-    known = {name: stored[name] for name in _PROFILE if name in stored}
-    for name in ("policies", "links", "hand_over_rules", "hand_over_words"):
-        if name in known:
-            known[name] = tuple(known[name])
-    return ShopProfile(**known)
+    return ShopProfile(**{name: stored[name] for name in _PROFILE if name in stored})
 
 
 _PROFILE = tuple(ShopProfile.__dataclass_fields__)

@@ -27,6 +27,7 @@ FIELDS: Final = {
     "week": N_("Opening hours"),
     "holidays": N_("Holidays"),
     "persona": N_("AI persona"),
+    "instructions": N_("Standing instructions"),
     "tone": N_("Tone"),
     "policies": N_("Policies"),
     "links": N_("Links"),

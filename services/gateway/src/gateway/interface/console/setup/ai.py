@@ -60,6 +60,9 @@ _FAILURES: Final = {
 
 class BehaviourForm(FormModel):
     persona: str = Field(default="", max_length=limits.RAW_TEXT)
+    instructions: str = ""
+    has_instructions: bool = False
+    """The page had that field. Without this, an emptied field looks like a missing one."""
     tone: Tone = Tone.POLITE
     hand_over_rules: str = ""
     hand_over_words: str = ""
@@ -161,8 +164,12 @@ async def save_settings(
 @router.post("/behaviour")
 async def save_behaviour(view: CurrentView, form: Annotated[BehaviourForm, Form()]) -> Response:
     words = form.hand_over_words.replace(",", "\n")
+    instructions = read_lines(
+        "instructions", form.instructions, most=limits.INSTRUCTIONS, longest=limits.INSTRUCTION
+    )
     behaviour = AiBehaviour(
         persona=form.persona,
+        instructions=instructions if instructions or form.has_instructions else None,
         tone=form.tone,
         hand_over_rules=read_lines(
             "hand_over_rules",
