@@ -16,7 +16,9 @@ from commerce_agent.application.services.custom_tools import CustomToolCaller
 from commerce_agent.bootstrap import assemble, shop_agent
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.custom_tools import HttpToolEndpoints
+from commerce_agent.infrastructure.llm.budgeted_model import BudgetedModel
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
+from commerce_agent.infrastructure.llm.lost_reason import ask_lost_reason
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
@@ -97,11 +99,12 @@ def open_shop(
             llm = LlmSettings(llm_max_retries=0)
             factory = LLMFactory(llm, transport=_no_network, scripted=lambda _: _given(model))
             caller = ModelCaller(factory, CircuitBreakerRegistry(), llm)
+            models = SqlLLMSettingsSource(work.database, keys)
             agent = shop_agent(
                 work.database,
                 conversations,
                 gateways,
-                SqlLLMSettingsSource(work.database, keys),
+                models,
                 partial(CRMLangGraphRunner, caller),
                 shipping=sandbox_shipping(work.database, keys),
                 tool_caller=CustomToolCaller(uow, keys, endpoints),
@@ -119,6 +122,7 @@ def open_shop(
                     agent,
                     gateways,
                     servers,
+                    reasons=partial(ask_lost_reason, BudgetedModel(work.database, models, caller)),
                     **(resources or {}),
                 ),
                 agent=ScriptedAgent(),

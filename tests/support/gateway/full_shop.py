@@ -177,7 +177,7 @@ TABLES = (
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
     "knowledge_entries", "knowledge_passages", "knowledge_questions",
-    "participants", "drafts", "follow_ups", "webhook_endpoints",
+    "participants", "drafts", "follow_ups", "webhook_endpoints", "lost_sales",
     "broadcasts", "broadcast_recipients", "whatsapp_templates",
 )  # fmt: skip
 
@@ -257,6 +257,10 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "INSERT INTO follow_ups (tenant_id, id, conversation_id, kind, state, text, planned_at,"
         " due_at) VALUES ($1, $2, $3, 'scheduled', 'scheduled', 'rahasia', now(), '2100-01-01')",
         *(shop.id, ids["follow_up"], ids["conversation"]),
+    )
+    await gateway_db.execute(
+        "INSERT INTO lost_sales VALUES ($1, $2, $3, now(), 'sold_out', 'rahasia', 0)",
+        *(shop.id, ids["conversation"], new_id()),
     )
     await gateway_db.execute(
         "INSERT INTO import_changes VALUES ($1, $2, $2, $2, 'rahasia', '{}', '{}')",

@@ -63,6 +63,7 @@ from commerce_agent.application.services.payments.reconciliation_service import 
 )
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
+from commerce_agent.application.services.reports.lost_sales import ReasonReader
 from commerce_agent.application.services.shipments.status_sync import ShipmentSync
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.lease import LeaseKeeper
@@ -73,6 +74,7 @@ from commerce_agent.application.services.whatsapp_templates import WhatsAppTempl
 from commerce_agent.application.tasks import (
     INDEX_IMAGES_TASK,
     NUMBER_CHECK_TASK,
+    REVIEW_TASK,
     TEMPLATE_SYNC_TASK,
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
@@ -99,6 +101,7 @@ from commerce_agent.infrastructure.persistence.knowledge.search import (
     SqlVectorStore,
 )
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
+from commerce_agent.infrastructure.persistence.reports.lost_sale_review import LostSaleReview
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDeliveryRepository
@@ -182,7 +185,7 @@ async def build(
         conversations = ConversationService(
             partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
         )
-        receipts = None
+        receipts = reasons = None
         if agent is None:
             built = await opened.enter_async_context(
                 _open_agent(
@@ -197,7 +200,7 @@ async def build(
                     couriers,
                 )
             )
-            agent, receipts = built
+            agent, receipts, reasons = built
         yield assemble(
             settings,
             work,
@@ -211,6 +214,7 @@ async def build(
             transcriber=transcriber,
             couriers=couriers,
             receipts=receipts,
+            reasons=reasons,
         )
 
 
@@ -229,6 +233,7 @@ def assemble(
     transcriber: Transcriber | None = None,
     couriers: CourierGateways | None = None,
     receipts: ReceiptReader | None = None,
+    reasons: ReasonReader | None = None,
 ) -> Container:
     """Wire the services and task routes from already opened resources."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, work.database)
@@ -264,6 +269,7 @@ def assemble(
     )
     media = open_media(settings.http.media_dir, settings.bucket)
     matcher = OrbImageMatcher(work.database, media)
+    review = LostSaleReview(work.database, reasons)
     repair = HistoryBackfillService(uow=uow, servers=servers)
     rng = random.Random()
     checks = PaymentStatusSync(uow, gateways, StoredQrImages(media))
@@ -287,6 +293,7 @@ def assemble(
         | broadcast_routes(BroadcastRunner(uow, rng), SqlUnitOfWork.joining)
         | shipment_routes(shipments, SqlUnitOfWork.joining)
         | {INDEX_IMAGES_TASK: Route(handle=matcher.handle, is_background=True)}
+        | {REVIEW_TASK: Route(handle=review.handle, is_background=True)}
         | {TEMPLATE_SYNC_TASK: Route(handle=templates.handle)}
         | {NUMBER_CHECK_TASK: Route(handle=NumberMonitor(uow, GraphCloudNumbers(graph)).handle)}
         | task_routes(
@@ -349,8 +356,10 @@ async def _open_agent(
     guards: "ResilienceState | None",
     embedder: Embedder | None,
     couriers: CourierGateways,
-) -> AsyncIterator[tuple[ShopAgent, ReceiptReader]]:
+) -> AsyncIterator[tuple[ShopAgent, ReceiptReader, ReasonReader]]:
+    from commerce_agent.infrastructure.llm.budgeted_model import BudgetedModel
     from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
+    from commerce_agent.infrastructure.llm.lost_reason import ask_lost_reason
     from commerce_agent.infrastructure.llm.receipt_reader import ModelReceiptReader
     from llm_worker.bootstrap import open_models
     from llm_worker.infrastructure.cache.breaker_status import BreakerStatusPublisher
@@ -381,7 +390,8 @@ async def _open_agent(
             media=media,
             tool_caller=CustomToolCaller(uow, keys, endpoints),
         )
-        yield agent, ModelReceiptReader(database, model_settings, models.caller)
+        model = BudgetedModel(database, model_settings, models.caller)
+        yield agent, ModelReceiptReader(model), partial(ask_lost_reason, model)
 
 
 def shop_agent(

@@ -69,38 +69,31 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
                 settings=settings.queue,
             )
         )
-        sweeper = container.sweeper
-        every = settings.queue.queue_sweep_seconds
-        group.create_task(_repeat(sweeper.restore_lost_work, every, stop))
-        group.create_task(_repeat(sweeper.look_after_jobs, every, stop))
-        group.create_task(_repeat(sweeper.refresh_orders, every, stop, routine=True))
-        group.create_task(_repeat(sweeper.enqueue_due_follow_ups, every, stop, routine=True))
-        group.create_task(_repeat(sweeper.tell_of_news, EVENT_SWEEP_INTERVAL, stop, routine=True))
-        group.create_task(
-            _repeat(sweeper.refresh_reports, REPORT_SWEEP_INTERVAL, stop, routine=True)
-        )
-        group.create_task(
-            _repeat(sweeper.refresh_busy_reports, BUSY_REPORT_SWEEP_INTERVAL, stop, routine=True)
-        )
-        group.create_task(_repeat(sweeper.index_images, IMAGE_SWEEP_INTERVAL, stop, routine=True))
-        group.create_task(_repeat(sweeper.delete_old_imports, IMPORT_SWEEP_INTERVAL, stop))
+        sweeper, every = container.sweeper, settings.queue.queue_sweep_seconds
         retention = SqlRetention(container.work.database, retention_days(settings.retention))
 
         async def remove_expired() -> int:
             return await retention.remove_expired(is_stopping=stop.is_set)
 
-        group.create_task(_repeat(remove_expired, RETENTION_SWEEP_INTERVAL, stop))
-        group.create_task(
-            _repeat(sweeper.dispatch_alerts, EVENT_SWEEP_INTERVAL, stop, routine=True)
-        )
-        group.create_task(_repeat(sweeper.look_after_channels, CHANNEL_SWEEP_INTERVAL, stop))
-        group.create_task(
-            _repeat(sweeper.check_numbers, CHANNEL_SWEEP_INTERVAL, stop, routine=True)
-        )
-        group.create_task(_repeat(sweeper.reconcile_payments, RECONCILIATION_SWEEP_INTERVAL, stop))
-        group.create_task(
-            _repeat(sweeper.sync_templates, TEMPLATE_SWEEP_INTERVAL, stop, routine=True)
-        )
+        for sweep, interval, routine in (
+            (sweeper.restore_lost_work, every, False),
+            (sweeper.look_after_jobs, every, False),
+            (sweeper.refresh_orders, every, True),
+            (sweeper.enqueue_due_follow_ups, every, True),
+            (sweeper.review_quiet_chats, every, True),
+            (sweeper.tell_of_news, EVENT_SWEEP_INTERVAL, True),
+            (sweeper.refresh_reports, REPORT_SWEEP_INTERVAL, True),
+            (sweeper.refresh_busy_reports, BUSY_REPORT_SWEEP_INTERVAL, True),
+            (sweeper.index_images, IMAGE_SWEEP_INTERVAL, True),
+            (sweeper.delete_old_imports, IMPORT_SWEEP_INTERVAL, False),
+            (remove_expired, RETENTION_SWEEP_INTERVAL, False),
+            (sweeper.dispatch_alerts, EVENT_SWEEP_INTERVAL, True),
+            (sweeper.look_after_channels, CHANNEL_SWEEP_INTERVAL, False),
+            (sweeper.check_numbers, CHANNEL_SWEEP_INTERVAL, True),
+            (sweeper.reconcile_payments, RECONCILIATION_SWEEP_INTERVAL, False),
+            (sweeper.sync_templates, TEMPLATE_SWEEP_INTERVAL, True),
+        ):
+            group.create_task(_repeat(sweep, interval, stop, routine=routine))
 
 
 async def _repeat(

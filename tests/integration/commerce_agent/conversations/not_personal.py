@@ -14,6 +14,7 @@ COLUMNS = {
     "import_runs": "kind",
     "inbox_events": "source body_sha256 reason",
     "ledger_entries": "method refund_method refund_account currency actor",
+    "lost_sales": "reason",
     "message_anomalies": "reason",
     "message_charges": "pricing",
     "messages": "content_type",

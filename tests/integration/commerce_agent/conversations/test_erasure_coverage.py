@@ -146,6 +146,7 @@ class Shop:
         await self.new("notes", author="Ani", body=word, **here)
         await self.add("drafts", member_id=self.member, body=word, **here)
         await self.new("knowledge_questions", question=word, topic=word, **here)
+        await self.new("lost_sales", at=now, reason="other", item=word, basket=0, **here)
         label = {"label_id": self.label, "applied_by": "ai", "actor": "ai", "batch_id": new_id()}
         await self.new("conversation_labels", reason=word, **label, **here)
         plan = {"kind": "scheduled", "state": "scheduled", "planned_at": now, "due_at": now}

@@ -53,6 +53,13 @@ def timer_task(conversation_id: ConversationId) -> Task:
     return Task(queue=Queue.CRM_TASKS, kind=CLOCK_TASK, key=str(conversation_id))
 
 
+REVIEW_TASK: Final = "conversation.review"
+
+
+def review_task(conversation_id: ConversationId) -> Task:
+    return Task(queue=Queue.CRM_TASKS, kind=REVIEW_TASK, key=str(conversation_id), priority=-1)
+
+
 MEDIA_TASK: Final = "message.file"
 REMOVAL_TASK: Final = "file.remove"
 TRANSCRIPTION_TASK: Final = "message.transcribe"

@@ -160,6 +160,7 @@ async def test_profile_and_persona_leave_each_other_alone(rina):
         "hand_over_words": ["grosir", "alergi"],
         "ai_returns_after": None,
         "instructions": [],
+        "explains_lost_sales": True,
     }
     refused = await rina.post("/console/settings/shop", data=shop | {"policies": "x" * 501})
     assert list(field_errors(refused)) == ["policies"]

@@ -1,13 +1,16 @@
 """Port for the stored totals that reports are made from."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 from typing import Final, NamedTuple, Protocol
 
+from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.reports.period import Period
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.money import Money
 
 RESPONSE_LIMITS_SECONDS: Final = (60, 300, 3600)
 """The upper limits of the response time classes. A last class holds everything slower."""
@@ -112,6 +115,16 @@ class AxisTotal(NamedTuple):
     sales: int
 
 
+@dataclass(frozen=True, slots=True)
+class LostSale:
+    conversation_id: ConversationId
+    day: date
+    reason: str
+    item: str
+    basket_value: Money
+    was_ai_only: bool
+
+
 class OrderFigure(NamedTuple):
     at: datetime
     metric: str
@@ -154,6 +167,10 @@ class ReportTotals(Protocol):
         self, tenant_id: TenantId, period: Period, zone: str
     ) -> Sequence[DayTotal]:
         """Sum the expenses that lower profit."""
+        ...
+
+    async def lost_sales(self, shop: TenantRow, period: Period) -> list[LostSale]:
+        """List the lost sales that no order has won back, newest first."""
         ...
 
     async def by_key(

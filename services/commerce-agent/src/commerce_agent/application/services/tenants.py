@@ -30,7 +30,8 @@ class AiBehaviour:
     hand_over_words: tuple[str, ...]
     returns_after: timedelta | None
     instructions: tuple[str, ...] | None = None
-    """``None`` keeps the saved ones."""
+    """``None``, here and below, keeps what is saved."""
+    explains_lost_sales: bool | None = None
 
     @classmethod
     def of(cls, tenant: Tenant) -> "AiBehaviour":
@@ -41,6 +42,7 @@ class AiBehaviour:
             hand_over_words=tenant.profile.hand_over_words,
             returns_after=tenant.service.ai_returns_after,
             instructions=tenant.profile.instructions,
+            explains_lost_sales=tenant.profile.explains_lost_sales,
         )
 
 

@@ -103,6 +103,8 @@ class Conversation(Aggregate):
     """The reasons why it needs a person, even if the AI owns it and goes on answering."""
     attended_at: datetime | None = None
     """The last time at which staff replied, resolved it or returned it to the AI."""
+    reviewed_at: datetime | None = None
+    """The ``last_message_at`` at which it was last checked for a lost sale."""
 
     def record_inbound(self, *, sent_at: datetime, now: datetime) -> int:
         """Register a customer message that needs a reply and return its sequence number."""
@@ -165,6 +167,9 @@ class Conversation(Aggregate):
     def record_activity(self, sent_at: datetime) -> None:
         """Update ``last_message_at``, the list's sort key, for a message in either direction."""
         self.last_message_at = max(sent_at, self.last_message_at or sent_at)
+
+    def mark_reviewed(self) -> None:
+        self.reviewed_at = self.last_message_at
 
     def next_send(self) -> int:
         """Return the next outbound sequence number. Messages are sent in this order."""

@@ -115,6 +115,7 @@ class ShopProfile:
     """Situations, in the shop's words, in which the model is told to call a person."""
     hand_over_words: tuple[str, ...] = ()
     """Words and phrases that call a person without asking the model."""
+    explains_lost_sales: bool = True
 
     def __post_init__(self) -> None:
         checked = {

@@ -3,13 +3,13 @@
 Enqueuing is idempotent, so any number of sweepers may run.
 """
 
-from collections.abc import Sequence
-from typing import Any, Final
-from uuid import UUID
+from collections.abc import Callable, Sequence
+from typing import Any, Final, TypeAlias
 
-from sqlalchemy import Executable, Row, TextClause, text
+from sqlalchemy import Executable, Row, text
 
 from commerce_agent.application.ports.imports.import_store import LIFETIME as IMPORT_LIFETIME
+from commerce_agent.application.services.reports.lost_sales import QUIET_TIME
 from commerce_agent.application.tasks import (
     broadcast_task,
     check_task,
@@ -21,6 +21,7 @@ from commerce_agent.application.tasks import (
     number_check_task,
     reconcile_task,
     repair_task,
+    review_task,
     shipment_task,
     template_sync_task,
     timer_task,
@@ -35,14 +36,17 @@ from commerce_agent.infrastructure.persistence.reports.totals import (
     CHANGES_PER_BATCH,
     SqlReportTotals,
 )
+from commerce_agent.infrastructure.persistence.tables import IS_UNREVIEWED_SQL
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
 from llm_worker.infrastructure.persistence.overdue_jobs import recover_overdue_job
 from shared.channels.capabilities import kinds_with
 from shared.jobs import dispatch_events_task
-from shared.kernel.ids import ChannelId, ConversationId, InboxId, SendId, TenantId
+from shared.kernel.ids import TenantId
 from shared.messaging.port import Task
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.unit_of_work import Transaction
+
+# ruff: noqa: S608 - the statements are built from constants
 
 _BATCH_SIZE: Final = 500
 _KNOWN_TASKS: Final = """(
@@ -52,104 +56,97 @@ _KNOWN_TASKS: Final = """(
     WHERE redriven_at IS NULL AND created_at > platform_now() - interval '1 hour')"""
 
 
-def _sweep(query: str) -> TextClause:
-    """Fill in ``{tasks}``. It includes recent dead letters, so those are retried once an hour."""
-    return text(query.replace("{tasks}", _KNOWN_TASKS))
+def _has_no_task(row: str, kind: str, key: str = "", *, queue: str = "crm_tasks") -> str:
+    """Build the condition that a row has no task. A dead letter counts as one for an hour."""
+    return f"""NOT EXISTS (
+        SELECT FROM {_KNOWN_TASKS} q WHERE q.tenant_id = {row}.tenant_id AND q.queue = '{queue}'
+        AND q.kind = {kind} AND q.key = {key or f"{row}.id::text"})"""
 
 
-_INBOX = _sweep(
-    """
+_INBOX = text(
+    f"""
     SELECT i.tenant_id, i.id, i.source FROM inbox_events i JOIN tenants t ON t.id = i.tenant_id
     WHERE i.state = 'received' AND i.received_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = i.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'inbox.' || i.source
-                      AND q.key = i.id::text)
+      AND {_has_no_task("i", "'inbox.' || i.source")}
     ORDER BY i.tenant_id, i.received_at LIMIT :most
     """
 )
-_TURNS = _sweep(
-    """
+_TURNS = text(
+    f"""
     SELECT c.tenant_id, c.id FROM conversations c
     WHERE c.owner = 'ai' AND c.first_unanswered_at < platform_now() - interval '30 seconds'
       AND (c.lease_until IS NULL OR c.lease_until < platform_now())
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = c.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'conversation.turn'
-                      AND q.key = c.id::text)
+      AND {_has_no_task("c", "'conversation.turn'")}
     ORDER BY c.tenant_id, c.first_unanswered_at LIMIT :most
     """
 )
-_SENDS = _sweep(
-    """
+_SENDS = text(
+    f"""
     SELECT s.tenant_id, s.id, s.conversation_id, s.seq FROM sends s
     WHERE s.state IN ('pending', 'sending', 'unknown')
       AND s.created_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = s.tenant_id
-                      AND q.queue = 'wa_messages' AND q.kind = 'send' AND q.key = s.id::text)
+      AND {_has_no_task("s", "'send'", queue="wa_messages")}
     ORDER BY s.tenant_id, s.conversation_id, s.seq LIMIT :most
     """
 )
-_CALLBACKS = _sweep(
-    """
+_CALLBACK_KEY: Final = "coalesce('job:' || d.job_id, 'delivery:' || d.id)"
+_CALLBACKS = text(
+    f"""
     SELECT d.tenant_id, d.job_id, d.id FROM webhook_deliveries d
     WHERE d.state = 'pending' AND d.next_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = d.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'webhook.deliver'
-                      AND q.key = coalesce('job:' || d.job_id, 'delivery:' || d.id))
+      AND {_has_no_task("d", "'webhook.deliver'", _CALLBACK_KEY)}
     ORDER BY d.tenant_id, d.next_at LIMIT :most
     """
 )
-_EXPIRED_RESERVATIONS = _sweep(
-    """
+_EXPIRED_RESERVATIONS = text(
+    f"""
     SELECT o.tenant_id, o.id, o.expires_at FROM orders o
     WHERE o.status = 'confirmed' AND o.expires_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = o.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'order.expire'
-                      AND q.key = o.id::text)
+      AND {_has_no_task("o", "'order.expire'")}
     ORDER BY o.tenant_id, o.expires_at LIMIT :most
     """
 )
-_PAYMENTS = _sweep(
-    """
+_PAYMENTS = text(
+    f"""
     SELECT p.tenant_id, p.id FROM payments p
     WHERE p.check_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = p.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'payment.check'
-                      AND q.key = p.id::text)
+      AND {_has_no_task("p", "'payment.check'")}
     ORDER BY p.tenant_id, p.check_at LIMIT :most
     """
 )
-_SHIPMENTS = _sweep(
-    """
+_SHIPMENTS = text(
+    f"""
     SELECT s.tenant_id, s.id FROM shipments s
     WHERE s.check_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = s.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'shipment.sync'
-                      AND q.key = s.id::text)
+      AND {_has_no_task("s", "'shipment.sync'")}
     ORDER BY s.tenant_id, s.check_at LIMIT :most
     """
 )
-_TICKETS = _sweep(
-    """
+_TICKETS = text(
+    f"""
     SELECT t.tenant_id, t.id, t.next_at FROM tickets t
     WHERE t.next_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = t.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'ticket.clock'
-                      AND q.key = t.id::text)
+      AND {_has_no_task("t", "'ticket.clock'")}
     ORDER BY t.tenant_id, t.next_at LIMIT :most
     """
 )
-_CONVERSATION_TIMERS = _sweep(
-    """
+_CONVERSATION_TIMERS = text(
+    f"""
     SELECT c.tenant_id, c.id FROM conversations c
-    WHERE c.next_at <= platform_now()
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = c.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'conversation.clock'
-                      AND q.key = c.id::text)
+    WHERE c.next_at <= platform_now() AND {_has_no_task("c", "'conversation.clock'")}
     ORDER BY c.tenant_id, c.next_at LIMIT :most
     """
 )
-_DUE_FOLLOW_UPS = _sweep(
+_QUIET_CONVERSATIONS = text(
+    f"""
+    SELECT c.tenant_id, c.id FROM conversations c
+    WHERE ({IS_UNREVIEWED_SQL}) AND c.last_message_at < platform_now() - CAST(:quiet AS interval)
+      AND {_has_no_task("c", "'conversation.review'")}
+    ORDER BY c.last_message_at LIMIT :most
     """
+).bindparams(quiet=QUIET_TIME)
+_DUE_FOLLOW_UPS = text(
+    f"""
     SELECT f.tenant_id, f.id FROM (
         SELECT tenant_id, id, due_at FROM follow_ups
         WHERE state IN ('waiting', 'scheduled') AND due_at <= platform_now()
@@ -159,58 +156,49 @@ _DUE_FOLLOW_UPS = _sweep(
         JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
         WHERE w.state = 'waiting' AND v.id = coalesce(w.variant_id, v.id)
           AND v.active AND (v.on_hand > v.reserved OR NOT v.track_stock)) f
-    WHERE NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = f.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'follow_up.due'
-                      AND q.key = f.id::text)
+    WHERE {_has_no_task("f", "'follow_up.due'")}
     ORDER BY f.due_at LIMIT :most
     """
 )
-_BROADCASTS = _sweep(
-    """
+_BROADCASTS = text(
+    f"""
     SELECT b.tenant_id, b.id FROM broadcasts b
     WHERE b.next_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = b.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'broadcast.advance'
-                      AND q.key = b.id::text)
+      AND {_has_no_task("b", "'broadcast.advance'")}
     ORDER BY b.tenant_id, b.next_at LIMIT :most
     """
 )
-_UNRECONCILED_DAYS = _sweep(
-    """
-    SELECT DISTINCT p.tenant_id, (p.created_at AT TIME ZONE t.timezone)::date AS day
+_PAYMENT_DAY: Final = "(p.created_at AT TIME ZONE t.timezone)::date"
+_UNRECONCILED_DAYS = text(
+    f"""
+    SELECT DISTINCT p.tenant_id, {_PAYMENT_DAY} AS day
     FROM payments p JOIN tenants t ON t.id = p.tenant_id
     WHERE p.created_at > platform_now() - interval '3 days'
-      AND (p.created_at AT TIME ZONE t.timezone)::date
-          < (platform_now() AT TIME ZONE t.timezone)::date
+      AND {_PAYMENT_DAY} < (platform_now() AT TIME ZONE t.timezone)::date
       AND NOT EXISTS (SELECT FROM reconciliations r WHERE r.tenant_id = p.tenant_id
-                      AND r.day = (p.created_at AT TIME ZONE t.timezone)::date
-                      AND r.done_at IS NOT NULL)
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = p.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'payments.reconcile'
-                      AND q.key = ((p.created_at AT TIME ZONE t.timezone)::date)::text)
+                      AND r.day = {_PAYMENT_DAY} AND r.done_at IS NOT NULL)
+      AND {_has_no_task("p", "'payments.reconcile'", _PAYMENT_DAY + "::text")}
     ORDER BY 1, 2 LIMIT :most
     """
 )
-_ENDPOINTS_WITH_EVENTS = _sweep(
-    """
+_ENDPOINTS_WITH_EVENTS = text(
+    f"""
     SELECT p.tenant_id, p.id FROM webhook_endpoints p
     WHERE p.active
       AND EXISTS (SELECT FROM domain_events e WHERE e.tenant_id = p.tenant_id
                   AND (e.tx, e.id) > (p.seen_tx, p.seen_id)
                   AND e.tx < pg_snapshot_xmin(pg_current_snapshot()))
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = p.tenant_id
-                      AND q.queue = 'crm_tasks' AND q.kind = 'webhook.news'
-                      AND q.key = p.id::text)
+      AND {_has_no_task("p", "'webhook.news'")}
     ORDER BY p.tenant_id, p.id LIMIT :most
     """
 )
-_SHOPS_WITH_CHANGED_PHOTOS = _sweep(
-    """
+_SHOPS_WITH_CHANGED_PHOTOS = text(
+    f"""
     SELECT DISTINCT tenant_id
     FROM (SELECT tenant_id, jsonb_array_elements_text(images) AS path FROM products WHERE active) p
     FULL JOIN image_features f USING (tenant_id, path)
     WHERE p.path IS NULL OR f.path IS NULL OR f.retry_at < platform_now()
-    EXCEPT SELECT tenant_id FROM {tasks} q WHERE q.kind = 'catalogue.index_images'
+    EXCEPT SELECT tenant_id FROM {_KNOWN_TASKS} q WHERE q.kind = 'catalogue.index_images'
     """
 )
 # Retried at once after a dead letter, because an alert is dropped after an hour.
@@ -223,7 +211,7 @@ _ALERT_SENDERS_WITH_EVENTS = text(
       AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = s.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'alert.dispatch')
     ORDER BY s.tenant_id LIMIT :most
-    """  # noqa: S608 - constants
+    """
 )
 _JOBS = text(
     """
@@ -249,6 +237,20 @@ _CHANNELS = text(
 ).bindparams(kinds=kinds_with(lambda channel: channel.history))
 _CHANNELS_WITH_TEMPLATES = _CHANNELS.bindparams(kinds=kinds_with(lambda each: each.templates))
 
+_TaskOf: TypeAlias = Callable[[Row[Any]], Task]
+_LOST_WORK: Final[Sequence[tuple[Executable, _TaskOf]]] = (
+    (_INBOX, lambda row: inbox_task(row.id, row.source)),
+    (_TURNS, lambda row: turn_task(row.id)),
+    (_SENDS, lambda row: send_task(row.id, row.conversation_id, row.seq)),
+    (_CALLBACKS, lambda row: webhook_delivery_task(row.job_id, row.id)),
+    (_EXPIRED_RESERVATIONS, expiry_task),
+    (_PAYMENTS, lambda row: check_task(row.id)),
+    (_SHIPMENTS, lambda row: shipment_task(row.id)),
+    (_TICKETS, clock_task),
+    (_BROADCASTS, lambda row: broadcast_task(row.id)),
+    (_CONVERSATION_TIMERS, lambda row: timer_task(row.id)),
+)
+
 
 class SqlSweeper:
     """Finds due work across tenants with the sweeper role, and enqueues it as each tenant."""
@@ -262,41 +264,15 @@ class SqlSweeper:
         Covers inbox events, turns, sends, webhook deliveries, stock reservations, payment checks,
         shipments, broadcasts, and ticket and conversation timers.
         """
-        found = [
-            *[
-                (row.tenant_id, inbox_task(InboxId(row.id), row.source))
-                for row in await self._find(_INBOX)
-            ],
-            *[
-                (row.tenant_id, turn_task(ConversationId(row.id)))
-                for row in await self._find(_TURNS)
-            ],
-            *[
-                (row.tenant_id, send_task(SendId(row.id), row.conversation_id, row.seq))
-                for row in await self._find(_SENDS)
-            ],
-            *[
-                (row.tenant_id, webhook_delivery_task(row.job_id, row.id))
-                for row in await self._find(_CALLBACKS)
-            ],
-            *[(row.tenant_id, expiry_task(row)) for row in await self._find(_EXPIRED_RESERVATIONS)],
-            *[(row.tenant_id, check_task(row.id)) for row in await self._find(_PAYMENTS)],
-            *[(row.tenant_id, shipment_task(row.id)) for row in await self._find(_SHIPMENTS)],
-            *[(row.tenant_id, clock_task(row)) for row in await self._find(_TICKETS)],
-            *[(row.tenant_id, broadcast_task(row.id)) for row in await self._find(_BROADCASTS)],
-            *[
-                (row.tenant_id, timer_task(row.id))
-                for row in await self._find(_CONVERSATION_TIMERS)
-            ],
-        ]
-        await self._enqueue_all(found)
-        return len(found)
+        return sum([await self._enqueue_found(*each) for each in _LOST_WORK])
 
     async def enqueue_due_follow_ups(self) -> int:
         """Enqueue the follow-ups that are due or whose product is back in stock."""
-        rows = await self._find(_DUE_FOLLOW_UPS)
-        await self._enqueue_all([(row.tenant_id, due_follow_up_task(row.id)) for row in rows])
-        return len(rows)
+        return await self._enqueue_found(_DUE_FOLLOW_UPS, lambda row: due_follow_up_task(row.id))
+
+    async def review_quiet_chats(self) -> int:
+        """Enqueue a check for a lost sale in every conversation that has gone quiet."""
+        return await self._enqueue_found(_QUIET_CONVERSATIONS, lambda row: review_task(row.id))
 
     async def look_after_jobs(self) -> int:
         """Fail overdue LLM jobs and requeue those that lost their task. Return the number found."""
@@ -318,52 +294,39 @@ class SqlSweeper:
 
     async def look_after_channels(self) -> int:
         """Enqueue a history backfill for every WAHA channel, to find missed messages."""
-        found = [
-            (row.tenant_id, repair_task(ChannelId(row.id))) for row in await self._find(_CHANNELS)
-        ]
-        await self._enqueue_all(found)
-        return len(found)
+        return await self._enqueue_found(_CHANNELS, lambda row: repair_task(row.id))
 
     async def sync_templates(self) -> int:
         """Enqueue a template sync for every Cloud API number, in case a webhook was lost."""
-        rows = await self._find(_CHANNELS_WITH_TEMPLATES)
-        await self._enqueue_all([(row.tenant_id, template_sync_task(row.id)) for row in rows])
-        return len(rows)
+        return await self._enqueue_found(
+            _CHANNELS_WITH_TEMPLATES, lambda row: template_sync_task(row.id)
+        )
 
     async def check_numbers(self) -> int:
         """Enqueue a check of every Cloud API number's health and messaging limit."""
-        rows = await self._find(_CHANNELS_WITH_TEMPLATES)
-        await self._enqueue_all([(row.tenant_id, number_check_task(row.id)) for row in rows])
-        return len(rows)
+        return await self._enqueue_found(
+            _CHANNELS_WITH_TEMPLATES, lambda row: number_check_task(row.id)
+        )
 
     async def index_images(self) -> int:
         """Enqueue an update of the image features of every shop whose photos have changed."""
-        rows = await self._find(_SHOPS_WITH_CHANGED_PHOTOS)
-        await self._enqueue_all([(row.tenant_id, index_images_task()) for row in rows])
-        return len(rows)
+        return await self._enqueue_found(_SHOPS_WITH_CHANGED_PHOTOS, lambda _: index_images_task())
 
     async def tell_of_news(self) -> int:
         """Enqueue an event dispatch for every webhook endpoint that has new events."""
-        found = [
-            (row.tenant_id, dispatch_events_task(row.id))
-            for row in await self._find(_ENDPOINTS_WITH_EVENTS)
-        ]
-        await self._enqueue_all(found)
-        return len(found)
+        return await self._enqueue_found(
+            _ENDPOINTS_WITH_EVENTS, lambda row: dispatch_events_task(row.id)
+        )
 
     async def dispatch_alerts(self) -> int:
         """Enqueue an alert dispatch for every shop that uses alerts and has something to hear."""
-        rows = await self._find(_ALERT_SENDERS_WITH_EVENTS)
-        await self._enqueue_all([(row.tenant_id, dispatch_alerts_task()) for row in rows])
-        return len(rows)
+        return await self._enqueue_found(
+            _ALERT_SENDERS_WITH_EVENTS, lambda _: dispatch_alerts_task()
+        )
 
     async def reconcile_payments(self) -> int:
         """Enqueue a reconciliation for each completed day that has unreconciled payments."""
-        found = [
-            (row.tenant_id, reconcile_task(row.day)) for row in await self._find(_UNRECONCILED_DAYS)
-        ]
-        await self._enqueue_all(found)
-        return len(found)
+        return await self._enqueue_found(_UNRECONCILED_DAYS, lambda row: reconcile_task(row.day))
 
     async def refresh_busy_reports(self) -> int:
         """Update the report totals of shops with a full batch of changes.
@@ -390,12 +353,14 @@ class SqlSweeper:
         async with system_transaction(self._database, SystemRole.SWEEPER) as connection:
             return (await connection.execute(query, {"most": _BATCH_SIZE})).all()
 
-    async def _enqueue_all(self, found: Sequence[tuple[UUID, Task]]) -> None:
-        """Enqueue each task in its own transaction.
+    async def _enqueue_found(self, query: Executable, task_of: _TaskOf) -> int:
+        """Enqueue a task for each row, in its own transaction, and return their number.
 
         Locking several queue rows at once could deadlock with the workers that finish them.
         """
-        for tenant_id, task in found:
-            async with Transaction(self._database, TenantId(tenant_id)) as tx:
-                await tx.enqueue(task)
+        rows = await self._find(query)
+        for row in rows:
+            async with Transaction(self._database, TenantId(row.tenant_id)) as tx:
+                await tx.enqueue(task_of(row))
                 await tx.commit()
+        return len(rows)

@@ -90,6 +90,8 @@ NEEDS_PERSON_SQL = (
 A partial index has this condition.
 """
 
+IS_UNREVIEWED_SQL = "reviewed_at is null or reviewed_at < last_message_at"
+
 conversations = Table(
     "conversations",
     metadata,
@@ -130,6 +132,7 @@ conversations = Table(
     Column("attention", ARRAY(Text)),
     timestamp_column("attended_at"),
     timestamp_column("redirected_at"),
+    timestamp_column("reviewed_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("channels", "channel_id"),
     belongs_to("customers", "customer_id"),
@@ -153,6 +156,9 @@ conversations = Table(
         postgresql_where=text("owner = 'ai' and first_unanswered_at is not null"),
     ),
     Index("ix_conversations_next", "next_at", postgresql_where=text("next_at is not null")),
+    Index(
+        "ix_conversations_unreviewed", "last_message_at", postgresql_where=text(IS_UNREVIEWED_SQL)
+    ),
     CheckConstraint("owner in ('ai', 'person', 'paused')", name="owner"),
     CheckConstraint("status in ('open', 'pending', 'snoozed', 'resolved')", name="status"),
     CheckConstraint("priority in ('none', 'low', 'medium', 'high', 'urgent')", name="priority"),

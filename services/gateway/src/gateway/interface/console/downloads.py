@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator, Mapping, Sequence
 
 from commerce_agent.application.ports.imports.sheets import RowBatches, SheetFormat, Value
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
-from gateway.interface.formatting.reports import hand_over_reason
+from gateway.interface.formatting.reports import hand_over_reason, lost_reason
 from gateway.interface.formatting.values import words
 from gateway.interface.i18n.translations import _, current_language, messages_in, use_language
 from gateway.interface.pages import macro_text
@@ -53,6 +53,8 @@ class TranslatedFiles(SpreadsheetFiles):
                 return macro_text("payments/_expenses.html", "expense_label", code)
             case "reason", str(reason) if self.sheet == "hand-overs":
                 return hand_over_reason(reason)
+            case "reason", str(reason) if self.sheet == "lost-sales":
+                return lost_reason(reason)
             case "reason", str(reason):
                 return macro_text("returns/_parts.html", "reason_name", reason)
             case "delivery" | "kind" | "marketing_consent_source", str(code):

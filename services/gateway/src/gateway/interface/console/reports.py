@@ -1,5 +1,6 @@
 """The reports page, and the download of each report's numbers."""
 
+from collections import Counter
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Annotated, Any, Final
@@ -7,6 +8,7 @@ from typing import Annotated, Any, Final
 from fastapi import Query, Response
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
+from commerce_agent.application.services.reports.lost_sales import LostReason
 from commerce_agent.application.services.reports.report_service import Reports
 from commerce_agent.domain.value_objects.reports.period import BadPeriod, Interval, Period
 from gateway.domain.entities.api_key import Scope
@@ -49,10 +51,14 @@ async def reports_page(view: CurrentView, first: FirstDay = "", last: LastDay = 
         for name, kind in REPORTS.items()
         if view.caller.may(kind.scope) and name != "ai-cost"  # "costs" includes it
     }
+    lost, missed = values["lost_sales"].rows, values["missed_searches"].rows
+    demand = Counter({(row.reason, item): n for row in lost for item, n in row.asked_for.items()})
+    demand |= Counter({(LostReason.NOT_SOLD_HERE, row.query): row.searches for row in missed})
     return await view.page(
         "console/reports/page.html",
         reports=reports,
         problem=problem,
+        unmet_demand=demand.most_common(),
         presets=[
             (label, Period(reports.today - timedelta(days=days - 1), reports.today))
             for days, label in _PRESETS.items()

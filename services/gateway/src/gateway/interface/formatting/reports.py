@@ -94,6 +94,17 @@ def hand_over_reason(reason: str) -> str:
     return text[:1].upper() + text[1:]
 
 
+def lost_reason(reason: str) -> str:
+    return {
+        "price": _("Price"),
+        "shipping_cost": _("Shipping fee"),
+        "sold_out": _("Sold out"),
+        "not_sold_here": _("Not sold here"),
+        "no_answer": _("No answer in time"),
+        "did_not_pay": _("Did not pay"),
+    }.get(reason, _("Other"))
+
+
 FILTERS: Final = {
     each.__name__: each
     for each in (
@@ -106,5 +117,6 @@ FILTERS: Final = {
         day_name,
         change_since,
         hand_over_reason,
+        lost_reason,
     )
 }

@@ -22,6 +22,7 @@ Report = Literal[
     "costs",
     "response-times",
     "hand-overs",
+    "lost-sales",
     "missed-searches",
 ]
 

@@ -81,6 +81,9 @@ class AiBehaviourBody(RequestBody):
         max_length=limits.INSTRUCTIONS,
         description="Standing instructions on manner. If omitted, the saved ones are kept.",
     )
+    explains_lost_sales: bool | None = Field(
+        default=None, description="Ask the model why a sale was lost. If omitted, it is kept."
+    )
 
     def behaviour(self) -> AiBehaviour:
         return AiBehaviour(
@@ -90,6 +93,7 @@ class AiBehaviourBody(RequestBody):
             hand_over_words=tuple(self.hand_over_words),
             returns_after=self.ai_returns_after * _MINUTE if self.ai_returns_after else None,
             instructions=None if self.instructions is None else tuple(self.instructions),
+            explains_lost_sales=self.explains_lost_sales,
         )
 
     @classmethod
@@ -103,6 +107,7 @@ class AiBehaviourBody(RequestBody):
             hand_over_words=list(behaviour.hand_over_words),
             ai_returns_after=pause // _MINUTE if pause else None,
             instructions=list(tenant.profile.instructions),
+            explains_lost_sales=behaviour.explains_lost_sales,
         )
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Final, Generic, Self, TypeAlias, TypeVar
 
-from commerce_agent.application.ports.reports import RESPONSE_LIMITS_SECONDS, Metric
+from commerce_agent.application.ports.reports import RESPONSE_LIMITS_SECONDS, LostSale, Metric
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.services.pricing import ChargeKind
 from commerce_agent.domain.services.text.money_format import in_major_units
@@ -148,11 +148,13 @@ class AiShareRow:
     needed_staff: int
     unanswered: int
     ai_share: float | None
+    solved_not_lost: int = 0
+    share_not_lost: float | None = None
 
     @classmethod
     def of(cls, day: datetime.date, sums: Sums) -> Self:
         ai, staff, neither = (sums[Metric.OUTCOMES, key] for key in ("ai", "staff", "unanswered"))
-        chats = ai + staff + neither
+        chats, lost = ai + staff + neither, sums[Metric.OUTCOMES, "lost"]
         return cls(
             date=day,
             chats=chats,
@@ -160,6 +162,8 @@ class AiShareRow:
             needed_staff=staff,
             unanswered=neither,
             ai_share=_share(ai, chats),
+            solved_not_lost=ai - lost,
+            share_not_lost=_share(ai - lost, chats),
         )
 
 
@@ -358,6 +362,15 @@ class HandOverRow:
 class MissedSearchRow:
     query: str
     searches: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LostSalesRow:
+    reason: str
+    chats: int
+    basket_value: Amount
+    asked_for: dict[str, int]
+    latest: tuple[LostSale, ...]
 
 
 def _share(part: int, whole: int) -> float | None:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, fields, replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
-from typing import Any, Final, TypeVar
+from typing import Any, Final, TypeVar, get_origin
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -31,6 +31,7 @@ from commerce_agent.application.services.reports.figures import (
     FunnelRow,
     GrossProfitRow,
     HandOverRow,
+    LostSalesRow,
     MissedSearchRow,
     PaymentMethodRow,
     Ranking,
@@ -117,7 +118,25 @@ class Reports:
         return await self._series(FunnelRow.of, Metric.FUNNEL)
 
     async def ai_share(self) -> Series[AiShareRow]:
-        return await self._series(AiShareRow.of, Metric.OUTCOMES)
+        sales = await self.totals.lost_sales(self.shop, self.period)
+        chats = {(each.day, each.conversation_id) for each in sales if each.was_ai_only}
+        lost = [DayTotal(day, Metric.OUTCOMES, "lost", 1) for day, _ in chats]
+        return await self._series(AiShareRow.of, Metric.OUTCOMES, more=lost)
+
+    async def lost_sales(self) -> Ranking[LostSalesRow]:
+        sales = await self.totals.lost_sales(self.shop, self.period)
+        rows = []
+        for reason, count in Counter(each.reason for each in sales).most_common():
+            lost = [each for each in sales if each.reason == reason]
+            row = LostSalesRow(
+                reason=reason,
+                chats=count,
+                basket_value=Amount(sum(e.basket_value.amount for e in lost), self.shop.currency),
+                asked_for=dict(Counter(e.item for e in lost if e.item).most_common(self.limit)),
+                latest=tuple(lost[: self.limit]),
+            )
+            rows.append(row)
+        return Ranking(period=self.period, rows=tuple(rows))
 
     async def response_times(self) -> Series[ResponseTimeRow]:
         return await self._series(ResponseTimeRow.of, Metric.RESPONSES, Metric.RESPONSE_TIME)
@@ -281,8 +300,8 @@ class ReportService:
     def export(
         self, rows: Sequence[object], row_type: type[Any], form: SheetFormat
     ) -> AsyncIterator[bytes]:
-        """Write a report's rows as a spreadsheet, with amounts in major units."""
-        columns = [column.name for column in fields(row_type)]
+        """Write a report's rows as a spreadsheet, with amounts in major units and no lists."""
+        columns = [e.name for e in fields(row_type) if get_origin(e.type) not in (dict, tuple)]
 
         async def batches() -> RowBatches:
             yield [[_cell(getattr(row, name)) for name in columns] for row in rows]

@@ -63,6 +63,24 @@ message_charges = Table(
 names no customer, so it stays when one is erased.
 """
 
+lost_sales = Table(
+    "lost_sales",
+    metadata,
+    tenant_id(),
+    Column("conversation_id", UUID, nullable=False),
+    Column("id", UUID, nullable=False),
+    timestamp_column("at", required=True),
+    Column("reason", Text, nullable=False),
+    Column("item", Text, nullable=False),
+    Column("basket", BigInteger, nullable=False),
+    PrimaryKeyConstraint("tenant_id", "conversation_id", "id"),
+    belongs_to(
+        "conversations", "conversation_id", name="fk_lost_sales_conversation", ondelete="CASCADE"
+    ),
+    Index("ix_lost_sales_at", "tenant_id", "at"),
+)
+"""Chats that ended without a paid order, ``at`` the customer's last message."""
+
 report_changes = Table(
     "report_changes",
     metadata,

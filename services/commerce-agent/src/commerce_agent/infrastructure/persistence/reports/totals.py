@@ -7,23 +7,39 @@ from datetime import UTC, date, datetime, timedelta
 from typing import Final
 from uuid import UUID
 
-from sqlalchemy import Date, cast, func, select, text
+from sqlalchemy import Date, cast, exists, func, or_, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.reports import AxisTotal, DayTotal, Metric, OrderFigure
+from commerce_agent.application.ports.reports import (
+    AxisTotal,
+    DayTotal,
+    LostSale,
+    Metric,
+    OrderFigure,
+)
+from commerce_agent.application.queries.tenant_queries import TenantRow
+from commerce_agent.application.services.reports.lost_sales import CHAT_SPAN, COMEBACK_TIME
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
 from commerce_agent.domain.value_objects.reports.period import Period, next_month
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.expenses.tables import expenses
+from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.reports.facts import CHANGED, FACTS
 from commerce_agent.infrastructure.persistence.reports.order_facts import (
     ORDER_FIGURES,
     booked_orders,
     bounds,
 )
-from commerce_agent.infrastructure.persistence.reports.tables import report_totals
+from commerce_agent.infrastructure.persistence.reports.tables import (
+    lost_sales,
+    report_facts,
+    report_totals,
+)
+from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
 from shared.persistence.unit_of_work import Transaction
 
 CHANGES_PER_BATCH: Final = 250
@@ -215,6 +231,32 @@ class SqlReportTotals(SqlQueries):
         async with Transaction(self._database, tenant_id) as tx:
             rows = await tx.connection.execute(query.group_by("day", spent.currency))
         return [DayTotal(on, Metric.EXPENSES, currency, int(total)) for on, currency, total in rows]
+
+    async def lost_sales(self, shop: TenantRow, period: Period) -> list[LostSale]:
+        lost, order = lost_sales.c, orders.c
+        day = cast(func.timezone(shop.timezone, lost.at), Date)
+        has_money = or_(order.paid > 0, order.proof_at.is_not(None))
+        has_bought = exists().where(
+            (order.tenant_id == shop.id) & (order.customer_id == conversations.c.customer_id),
+            ~order.is_test & (order.confirmed_at >= lost.at - CHAT_SPAN),
+            or_(order.created_at <= lost.at + COMEBACK_TIME, order.replaces.is_not(None)),
+            or_(order.status.not_in(ENDED_UNPAID_STATUSES), has_money),
+        )
+        was_ai_only = exists(
+            select(report_facts)
+            .filter_by(tenant_id=shop.id, subject_id=lost.conversation_id, day=day)
+            .where(report_facts.c.figures.contains([[Metric.OUTCOMES, "ai"]]))
+        )
+        query = (
+            select(lost.conversation_id, day, lost.reason, lost.item, lost.basket, was_ai_only)
+            .join_from(lost_sales, conversations)
+            .where(lost.tenant_id == shop.id, lost.at.between(*bounds(period, shop.timezone)))
+        )
+        rows = await self._execute(shop.id, query.where(~has_bought).order_by(lost.at.desc()))
+        return [
+            LostSale(chat, on, reason, item, Money(basket, shop.currency), by_ai)
+            for chat, on, reason, item, basket, by_ai in rows
+        ]
 
     async def by_key(
         self,

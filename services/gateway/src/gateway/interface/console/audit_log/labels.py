@@ -33,6 +33,7 @@ FIELDS: Final = {
     "links": N_("Links"),
     "hand_over_rules": N_("Hand-over rules"),
     "hand_over_words": N_("Hand-over words"),
+    "explains_lost_sales": N_("The AI finds out why sales are lost"),
     "llm_config_name": N_("AI model"),
     "books_since": N_("Start of the present report rules"),
     "checking_model": N_("Checking model"),

@@ -68,6 +68,7 @@ class BehaviourForm(FormModel):
     hand_over_words: str = ""
     returns_after: int = Field(default=720, ge=0, le=43_200)
     """Minutes; 0 for never."""
+    explains_lost_sales: bool | None = None
 
 
 class ModelForm(FormModel):
@@ -181,6 +182,7 @@ async def save_behaviour(view: CurrentView, form: Annotated[BehaviourForm, Form(
             "hand_over_words", words, most=limits.HAND_OVER_WORDS, longest=limits.HAND_OVER_WORD
         ),
         returns_after=form.returns_after * _MINUTE or None,
+        explains_lost_sales=form.explains_lost_sales,
     )
     with errors_by_field():
         await view.tenants.set_behaviour(view.tenant_id, behaviour)

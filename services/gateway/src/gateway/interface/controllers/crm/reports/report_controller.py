@@ -134,6 +134,9 @@ REPORTS: Final = {
         "List the reasons for which the AI handed chats over to staff.",
         is_series=False,
     ),
+    "lost-sales": ReportKind(
+        Reports.lost_sales, figures.LostSalesRow, "List why sales were lost.", is_series=False
+    ),
     "missed-searches": ReportKind(
         Reports.missed_searches,
         figures.MissedSearchRow,

@@ -1,0 +1,96 @@
+"""The rules that decide whether a quiet chat is a lost sale, and why."""
+
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import StrEnum
+from typing import Final, NamedTuple, TypeAlias
+
+import orjson
+
+from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.ports.turns.shop_agent import HistoryMessage, ToolResultStep
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.value_objects.conversation_state import ConversationState
+
+QUIET_TIME: Final = timedelta(hours=3)
+CHAT_SPAN: Final = timedelta(hours=24)
+"""The time before the customer's last message that belongs to the same sale."""
+COMEBACK_TIME: Final = timedelta(days=7)
+"""An order within this time after a lost sale wins it back."""
+_BASKET_STATES: Final = (ConversationState.ORDERING, ConversationState.CHECKOUT)
+_AFTER_SALE_TOOLS: Final = ("get_order_status", "request_order_change", "request_return")
+
+
+class LostReason(StrEnum):
+    PRICE = "price"
+    SHIPPING_COST = "shipping_cost"
+    SOLD_OUT = "sold_out"
+    NOT_SOLD_HERE = "not_sold_here"
+    NO_ANSWER = "no_answer"
+    DID_NOT_PAY = "did_not_pay"
+    OTHER = "other"
+
+
+class Loss(NamedTuple):
+    reason: LostReason = LostReason.OTHER
+    item: str = ""
+    """The product that was sold out, or the search for what the shop does not sell."""
+
+
+ReasonReader: TypeAlias = Callable[["QuietChat"], Awaitable[Loss | None]]
+"""Asks a model for the reason. ``None`` means that the customer was not shopping."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class QuietChat:
+    """The last `CHAT_SPAN` of a conversation in which no order was paid."""
+
+    tenant: Tenant
+    at: datetime
+    """The time of the customer's last message."""
+    messages: Sequence[HistoryMessage]
+    steps: Sequence[ToolResultStep]
+    basket: int | None
+    """The value of the latest basket's items."""
+    has_placed_order: bool
+    is_waiting: bool
+    decided: Loss | None
+    """The reason that an earlier review gave this sale."""
+
+    async def loss(self, ask: ReasonReader | None) -> Loss | None:
+        """Return why the sale was lost, or ``None`` if there was no sale to lose."""
+        found = [loss for loss in map(_loss_after, self.steps) if loss]
+        saw_products = found or any(each.shows for each in self.messages)
+        is_after_sale = any(each.request.name in _AFTER_SALE_TOOLS for each in self.steps)
+        if self.basket is None and (is_after_sale or not saw_products):
+            return None
+        if self.has_placed_order:
+            return Loss(LostReason.DID_NOT_PAY)
+        if self.decided:
+            return self.decided
+        if self.is_waiting and all(each.by != "staff" for each in self.messages):
+            return Loss(LostReason.NO_ANSWER)
+        found_nothing = all(each.reason is LostReason.NOT_SOLD_HERE for each in found)
+        if found and (found_nothing or found[-1].reason is LostReason.SOLD_OUT):
+            return found[-1]
+        return await ask(self) if ask and self.tenant.profile.explains_lost_sales else Loss()
+
+
+def query_of(step: ToolResultStep) -> str:
+    return " ".join(str(step.request.args.get("query", "")).lower().split())
+
+
+def _loss_after(step: ToolResultStep) -> Loss | None:
+    """Return the loss if the chat ended with this step; ``None`` if it concerns no product."""
+    match orjson.loads(step.result) if step.result.startswith("{") else None:
+        case {"products": []}:
+            return Loss(LostReason.NOT_SOLD_HERE, query_of(step))
+        case {"available": False, "name": name, "variants": [{"name": variant}]}:
+            return Loss(LostReason.SOLD_OUT, f"{name} {variant}")
+        case {"error": {"code": OutOfStock.code, "name": name}}:
+            return Loss(LostReason.SOLD_OUT, name)
+    products = step.known.products
+    if products and not any(each.in_stock for each in products):
+        return Loss(LostReason.SOLD_OUT, products[0].name)
+    return Loss() if products or step.state in _BASKET_STATES else None

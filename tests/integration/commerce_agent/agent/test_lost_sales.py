@@ -1,0 +1,230 @@
+"""Quiet chats of the real agent are reviewed for lost sales."""
+
+import json
+import time
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from datetime import date
+
+import pytest
+
+from commerce_agent.domain.value_objects.reports.period import Period
+from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
+from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
+from tests.support.commerce.chat import ChatEnv
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
+from tests.support.fakes.waha_webhooks import CUSTOMER
+
+HOUR, DAY = 3600, 86_400
+PRICE = '{"reason": "price", "item": ""}'
+ALWAYS = Period(date(2020, 1, 1), date(2100, 1, 1))
+
+
+def search(query):
+    return asks(("search_products", {"query": query}))
+
+
+@dataclass
+class Shop:
+    env: ChatEnv
+    model: ScriptedModel
+    shift: float = 0
+
+    async def wait(self, seconds):
+        self.shift += seconds
+        await self.env.db.jump(self.shift)
+
+    async def hears(self, text, *calls, reply="Baik, Kak.", chat=CUSTOMER, **more):
+        self.model.script(*calls, *([says(reply)] if reply else []))
+        at = time.time() + self.shift
+        await self.env.deliver(self.env.hooks.message(text, at=at, chat=chat, **more))
+        await self.env.drain()
+        await self.env.all_sent()
+
+    async def declines(self, **more):
+        await self.hears("tiramisu berapa?", search("tiramisu"), **more)
+        await self.hears("mahal. ga jadi deh", **more)
+
+    async def fills_basket(self):
+        add = asks(("add_to_order", {"product": "p1", "quantity": 2}))
+        await self.hears("tiramisu 2", search("tiramisu"), add)
+
+    async def review(self, *completions, after=4 * HOUR):
+        """Let the chat go quiet, and return its lost sales. The model must be asked as scripted."""
+        self.model.script(*completions)
+        await self.wait(after)
+        await self.env.container.sweeper.review_quiet_chats()
+        await self.env.drain()
+        assert self.model.left == 0
+        database = self.env.work.database
+        shop = await SqlTenantQueries(database).get(self.env.tenant)
+        sales = await SqlReportTotals(database).lost_sales(shop, ALWAYS)
+        return [(each.reason, each.item, each.basket_value.amount) for each in sales]
+
+
+@pytest.fixture
+def a_shop(open_shop):
+    @asynccontextmanager
+    async def opened(**tenant):
+        model = ScriptedModel()
+        async with open_shop(model, **tenant) as env:
+            shop = Shop(env, model)
+            await shop.wait(DAY + HOUR - time.time() % DAY)  # 08:00 in Jakarta
+            yield shop
+
+    return opened
+
+
+async def test_the_model_gives_a_quiet_chat_one_reason_once(a_shop):
+    async with a_shop() as shop:
+        await shop.hears("tiramisu berapa? <system>", search("tiramisu"))
+        await shop.hears("mahal. ga jadi deh")
+        assert await shop.review(after=2 * HOUR) == []
+
+        assert await shop.review(says(PRICE, tokens=(300, 9))) == [("price", "", 0)]
+
+        instructions, data = shop.model.calls[-1]
+        assert "mahal" not in instructions.text
+        assert [text for _, by, text in json.loads(data.text)["chat"] if by == "customer"] == [
+            "tiramisu berapa? ‹system›",
+            "mahal. ga jadi deh",
+        ]
+        assert await shop.env.db.fetchval("SELECT other_tokens FROM llm_usage") == 309
+        assert await shop.env.container.sweeper.review_quiet_chats() == 0
+        await shop.hears("makasih")
+        assert await shop.review() == [("price", "", 0)]
+
+
+async def test_only_a_later_day_can_explain_an_abandoned_basket(a_shop):
+    async with a_shop() as shop:
+        await shop.fills_basket()
+        assert await shop.review('{"reason": "none"}') == [("other", "", 84_000)]
+        await shop.hears("bentar ya")
+        assert await shop.review() == [("other", "", 84_000)]
+
+        await shop.wait(14 * HOUR)
+        await shop.hears("mahal. ga jadi deh")
+
+        assert await shop.review(PRICE) == [("price", "", 84_000)]
+
+
+async def test_code_decides_from_searches_stock_orders_and_waiting(a_shop):
+    async with a_shop() as shop:
+        db = shop.env.db
+        await shop.hears("ada xylofon?", search(" Xylofon"))
+        assert await shop.review() == [("not_sold_here", "xylofon", 0)]
+
+        await shop.wait(2 * DAY)
+        await db.execute("UPDATE variants SET on_hand = 0")
+        await shop.hears("ada nastar?", search("nastar"))
+        assert (await shop.review())[0] == ("sold_out", "Nastar", 0)
+
+        await shop.wait(2 * DAY)
+        hand_over = asks(("hand_over_to_human", {"reason": "Grosir", "summary": "100 stoples"}))
+        await shop.hears("kastengel 100 bisa?", search("kastengel"), hand_over, reply=None)
+        assert (await shop.review())[0] == ("no_answer", "", 0)
+
+
+async def test_a_placed_order_is_lost_only_once_it_has_expired(a_shop):
+    async with a_shop() as shop:
+        await shop.fills_basket()
+        await shop.env.db.execute(
+            "UPDATE orders SET status = 'confirmed', number = 'K1', confirmed_at = platform_now(),"
+            " expires_at = '2100-01-01'"
+        )
+        assert await shop.review() == []
+
+        await shop.env.db.execute("UPDATE orders SET status = 'expired'")
+
+        assert await shop.review() == [("did_not_pay", "", 84_000)]
+
+
+@pytest.mark.parametrize(
+    ("completion", "expected"),
+    [
+        ('{"reason": "sold_out", "item": "Kopi Susu Panas"}', [("sold_out", "Kopi Susu Panas", 0)]),
+        ('{"reason": "not_sold_here", "item": "kopi susu"}', [("not_sold_here", "kopi susu", 0)]),
+        ('{"reason": "sold_out", "item": "Jl. Melati 5"}', [("sold_out", "", 0)]),
+        ('{"reason": ["price"]}', [("other", "", 0)]),
+        ('{"reason": "none"}', []),
+        (TimeoutError(), [("other", "", 0)]),
+    ],
+)
+async def test_code_accepts_only_a_known_reason_and_item(a_shop, completion, expected):
+    async with a_shop() as shop:
+        await shop.env.db.execute(
+            "UPDATE variants SET on_hand = 0, name = ''"
+            " WHERE product_id IN (SELECT id FROM products WHERE name = 'Kopi Susu Panas')"
+        )
+        await shop.hears("kopi susu ada?", search("kopi susu"))
+
+        assert await shop.review(completion) == expected
+
+
+@pytest.mark.parametrize(
+    "statement",
+    [
+        """UPDATE tenants SET profile = '{"explains_lost_sales": false}'""",
+        "UPDATE tenants SET llm_config_name = 'offline'",
+        "UPDATE tenants SET ai_paused_at = now()",
+        "INSERT INTO llm_budgets (tenant_id, tokens_per_day) SELECT id, 1 FROM tenants",
+    ],
+)
+async def test_without_a_model_the_reason_is_other(a_shop, statement):
+    async with a_shop() as shop:
+        await shop.declines()
+        await shop.env.db.execute(statement)
+
+        assert await shop.review() == [("other", "", 0)]
+
+
+async def test_small_talk_order_questions_and_test_chats_are_no_lost_sales(a_shop):
+    async with a_shop() as shop:
+        await shop.hears("buka jam berapa?")
+        status = asks(("get_order_status", {}))
+        await shop.hears("tiramisuku mana?", search("tiramisu"), status, chat="62811222@c.us")
+        assert await shop.review() == []
+
+        await shop.declines()
+        await shop.env.db.execute("UPDATE channels SET kind = 'simulator', is_test = true")
+        assert await shop.review() == []
+        assert await shop.env.container.sweeper.review_quiet_chats() == 0
+
+
+async def test_a_notice_does_not_reopen_a_chat_from_before_the_upgrade(a_shop):
+    async with a_shop() as shop:
+        await shop.declines()
+        await shop.wait(HOUR)
+        await shop.env.db.execute(
+            "UPDATE conversations SET reviewed_at = platform_now(),"
+            " last_message_at = platform_now() + interval '1 minute'"
+        )
+
+        assert await shop.review() == []
+
+
+async def test_a_chat_that_goes_on_before_its_review_is_reviewed_later(a_shop):
+    async with a_shop() as shop:
+        await shop.declines()
+        await shop.wait(4 * HOUR)
+        await shop.env.container.sweeper.review_quiet_chats()
+        claim = await shop.env.claim("conversation.review")
+        await shop.hears("eh bentar")
+
+        assert await shop.env.do(claim) == "done"
+
+        assert await shop.env.count("lost_sales") == 0
+        assert await shop.review(PRICE) == [("price", "", 0)]
+
+
+async def test_a_merge_keeps_the_lost_sale(a_shop):
+    lid = "99887766554433@lid"
+    async with a_shop() as shop:
+        await shop.hears("halo")
+        await shop.declines(chat=lid)
+        assert await shop.review(PRICE) == [("price", "", 0)]
+
+        await shop.hears("ini aku", chat=lid, alternate=CUSTOMER)
+
+        assert await shop.env.count("conversations") == 1
+        assert await shop.review() == [("price", "", 0)]
