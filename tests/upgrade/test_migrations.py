@@ -35,7 +35,7 @@ from llm_worker.infrastructure.persistence import tables as llm_tables
 from shared.persistence import tables as shared_tables
 from shared.persistence.migrate import migrate, write_sql
 from shared.security.crypto import KeyRing
-from tests.support.rows import MASTER_KEY, a_payment_account, a_tenant
+from tests.support.rows import MASTER_KEY, a_channel, a_conversation, a_payment_account, a_tenant
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 RESILIENCE = Path("infra/docker/postgres/migrations/002_add_resilience_columns.sql")
@@ -318,6 +318,20 @@ async def test_only_a_shop_that_removed_its_checking_model_stays_without_one(
 
     found = await empty.fetch("SELECT checking_model, checking_off FROM tenants ORDER BY name")
     assert list(map(tuple, found)) == [(None, False), ("cheap", False), (None, True)]
+
+
+async def test_conversations_of_before_are_not_reviewed_for_lost_sales(empty: TestDatabase) -> None:
+    await migrate(empty.owner_url, "0122")
+    tenant = await a_tenant(empty)
+    channel = await a_channel(empty, tenant)
+    await a_conversation(empty, tenant, channel, address="62811@c.us")
+    await empty.execute("UPDATE conversations SET last_message_at = now()")
+
+    await migrate(empty.owner_url)
+
+    new = await a_conversation(empty, tenant, channel, address="62812@c.us")
+    query = f"SELECT id FROM conversations WHERE {commerce_tables.IS_UNREVIEWED_SQL}"
+    assert [row["id"] for row in await empty.fetch(query)] == [new.id]
 
 
 async def test_the_clock_uses_an_index(migrated: TestDatabase) -> None:
