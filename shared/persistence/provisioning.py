@@ -131,7 +131,7 @@ async def _grant_access(url: str, database: str) -> None:
     admin = await connect(url, timeout=30)
     try:
         await admin.execute(
-            f"GRANT CONNECT ON DATABASE {quote_name(database)} TO {OWNER}, {RUNTIME}"
+            f"GRANT CONNECT, TEMPORARY ON DATABASE {quote_name(database)} TO {OWNER}, {RUNTIME}"
         )
         await admin.execute(f"GRANT USAGE, CREATE ON SCHEMA public TO {OWNER}")
         await admin.execute(f"GRANT USAGE ON SCHEMA public TO {RUNTIME}, {', '.join(SYSTEM_ROLES)}")

@@ -223,6 +223,8 @@ async def everything(platform: AttackedPlatform) -> Mapping[str, str]:
         "entry_id": entry["id"],
         "whatsapp_template_id": str(new_id()),
         "question_id": str(new_id()),
+        "test_id": str(new_id()),
+        "run_id": str(new_id()),
         "refund_id": str(new_id()),
         "expense_id": str(new_id()),
         "tool_id": str(new_id()),  # a tool that exists would be called

@@ -15,6 +15,7 @@ from sqlalchemy import Connection, MetaData, text
 from sqlalchemy.dialects.postgresql.base import ischema_names
 from sqlalchemy.ext.asyncio import create_async_engine
 
+from commerce_agent.infrastructure.persistence import ai_tests as ai_test_tables
 from commerce_agent.infrastructure.persistence import imports as import_tables
 from commerce_agent.infrastructure.persistence import tables as commerce_tables
 from commerce_agent.infrastructure.persistence import whatsapp_templates as template_tables
@@ -53,6 +54,7 @@ CONTEXTS = (
     order_tables,
     report_tables,
     import_tables,
+    ai_test_tables,
     payment_tables,
     tables,
     tables,

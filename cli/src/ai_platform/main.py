@@ -10,6 +10,7 @@ from typing import Annotated, NoReturn
 import typer
 
 from ai_platform.commands import (
+    ai_tests,
     audit,
     backup,
     catalog,
@@ -47,7 +48,7 @@ cli = typer.Typer(
 for command in (
     *(up, services, database, migrate, backup, shops, keys, users, demo, catalog, chat),
     *(jobs, queues, dead_letters, audit, doctor, scenarios, setup_link, media),
-    *(retention, master_key),
+    *(retention, master_key, ai_tests),
 ):
     command.register(cli)
 

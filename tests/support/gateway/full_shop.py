@@ -140,6 +140,7 @@ BODIES: dict[str, Any] = {
     "/whatsapp-templates/sync": {"channel_id": str(new_id())},
     "/preview-template": {"template_id": str(new_id())},
     "/send-template": {"template_id": str(new_id())},
+    "/ai/tests": {"expectation": "X"},
     "/knowledge": {"title": "X", "text": "X"},
     "/knowledge/pages": {"url": "https://example.com"},
     "/{question_id}/answer": {"text": "X"},
@@ -177,6 +178,7 @@ TABLES = (
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
     "knowledge_entries", "knowledge_passages", "knowledge_questions",
+    "ai_tests", "ai_test_runs",
     "participants", "drafts", "follow_ups", "webhook_endpoints", "lost_sales",
     "broadcasts", "broadcast_recipients", "whatsapp_templates",
 )  # fmt: skip
@@ -298,6 +300,12 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
     await gateway_db.execute(
         "INSERT INTO knowledge_questions (tenant_id, id, conversation_id, question, topic)"
         " VALUES ($1, $2, $3, 'rahasia', 'rahasia')",
+        *(shop.id, ids["entry"], ids["conversation"]),
+    )
+    await gateway_db.execute(
+        "WITH run AS (INSERT INTO ai_test_runs VALUES ($1, $2, NULL, '{}', false))"
+        " INSERT INTO ai_tests VALUES"
+        " ($1, $2, $3, '{rahasia}', '{\"words\": \"rahasia\"}', NULL, false, false)",
         *(shop.id, ids["entry"], ids["conversation"]),
     )
     await gateway_db.execute(
@@ -455,6 +463,8 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "broadcast_id": ids["broadcast"],
         "entry_id": ids["entry"],
         "question_id": ids["entry"],
+        "test_id": ids["entry"],
+        "run_id": ids["entry"],
         "user_id": ids["member"],
         "shortcut": "rahasia",
         "board_id": ids["board"],

@@ -99,7 +99,7 @@ def submit(
         else:
             typer.echo(json.dumps(accepted) if as_json else accepted["job_id"])
 
-    _with_client(work, url, key, data_dir)
+    with_client(work, url, key, data_dir)
 
 
 @_jobs.command("watch")
@@ -116,7 +116,7 @@ def watch(
         await client.get(job)
         await _watch(client, job, as_json=as_json)
 
-    _with_client(work, url, key, data_dir)
+    with_client(work, url, key, data_dir)
 
 
 @_jobs.command("list")
@@ -142,7 +142,7 @@ def list_jobs(
             console = screen()
             console.print(jobs_table(found, width=console.width))
 
-    _with_client(work, url, key, data_dir)
+    with_client(work, url, key, data_dir)
 
 
 @_jobs.command("cancel")
@@ -155,7 +155,7 @@ def cancel(
         await client.cancel(job)
         typer.echo(f"{job} is cancelled")
 
-    _with_client(work, url, key, data_dir)
+    with_client(work, url, key, data_dir)
 
 
 @_jobs.command("retry")
@@ -175,7 +175,7 @@ def retry(
         else:
             typer.echo(new_job["job_id"])
 
-    _with_client(work, url, key, data_dir)
+    with_client(work, url, key, data_dir)
 
 
 @_jobs.command("batch")
@@ -225,7 +225,7 @@ def batch(
             )
 
     try:
-        _with_client(work, url, key, data_dir, connections=at_once + 1)
+        with_client(work, url, key, data_dir, connections=at_once + 1)
     except KeyboardInterrupt as error:
         raise CommandFailed(
             f"Stopped; run the same command to resume. Results are in {out}"
@@ -235,7 +235,7 @@ def batch(
         raise typer.Exit(1)
 
 
-def _with_client(
+def with_client(
     work: "Callable[[JobsClient], Awaitable[None]]",
     url: str | None,
     key: str | None,

@@ -1,4 +1,4 @@
-"""A REST client for LLM jobs."""
+"""A REST client for LLM jobs and AI tests."""
 
 import asyncio
 import json
@@ -80,6 +80,15 @@ class JobsClient:
         query = {f"metadata.{name}": value, "limit": 1}
         page = await self._request_with_retries("GET", "/v1/jobs", params=query)
         return str(page["data"][0]["job_id"]) if page["data"] else None
+
+    async def run_ai_tests(self, shop: str, model: str | None) -> Json:
+        """Run a shop's tests, and return the completed run."""
+        runs = f"/v1/crm/tenants/{shop}/ai/test-runs"
+        run = await self._request("POST", runs, json={"model": model})
+        while run["status"] == "running":
+            await asyncio.sleep(1)
+            run = await self._request_with_retries("GET", f"{runs}/{run['id']}")
+        return run
 
     async def list(self, *, status: str | None, limit: int) -> list[Json]:
         """Return up to ``limit`` jobs, newest first."""

@@ -27,6 +27,8 @@ from commerce_agent.application.ports.payments.accounts import PaymentGateways
 from commerce_agent.application.ports.payments.receipt_reader import ReceiptReader
 from commerce_agent.application.ports.turns.shop_agent import ShopAgent
 from commerce_agent.application.ports.webhooks import CallbackSender
+from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
+from commerce_agent.application.services.ai_tests.runner import AiTestRunner
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
 from commerce_agent.application.services.channels.cloud_numbers import NumberMonitor
 from commerce_agent.application.services.chatbot_orchestrator import (
@@ -96,6 +98,7 @@ from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProdu
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.channels.history import SqlRestoreGap
 from commerce_agent.infrastructure.persistence.conversations.locations import SqlLocationFinder
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.knowledge.search import (
     SqlKnowledgeIndex,
     SqlVectorStore,
@@ -118,12 +121,14 @@ from commerce_agent.infrastructure.whatsapp_cloud import (
     MetaTemplateCatalog,
 )
 from commerce_agent.interface.handlers.routes import (
+    ai_test_routes,
     broadcast_routes,
     shipment_routes,
     staff_routes,
     task_routes,
 )
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
+from shared.cache.memory import MemoryCache
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.channels.capabilities import ChannelKind
@@ -132,12 +137,13 @@ from shared.kernel.clock import utc_now
 from shared.media.folder import MediaStore
 from shared.media.open import open_media
 from shared.messaging.platform import QueueRuntime
-from shared.messaging.port import Route
+from shared.messaging.port import Handle, Route
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing
 
 if TYPE_CHECKING:
     from llm_worker.infrastructure.llm.guards import ResilienceState
+    from llm_worker.infrastructure.llm.model_call import ModelCaller
 
 _META_DOWNLOAD_TIMEOUT: Final = timedelta(seconds=45)
 _WAHA_LOOKUP_TIMEOUT: Final = timedelta(seconds=10)
@@ -185,7 +191,7 @@ async def build(
         conversations = ConversationService(
             partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
         )
-        receipts = reasons = None
+        receipts = reasons = ai_tests = None
         if agent is None:
             built = await opened.enter_async_context(
                 _open_agent(
@@ -200,7 +206,7 @@ async def build(
                     couriers,
                 )
             )
-            agent, receipts, reasons = built
+            agent, receipts, reasons, ai_tests = built
         yield assemble(
             settings,
             work,
@@ -215,6 +221,7 @@ async def build(
             couriers=couriers,
             receipts=receipts,
             reasons=reasons,
+            ai_tests=ai_tests,
         )
 
 
@@ -234,6 +241,7 @@ def assemble(
     couriers: CourierGateways | None = None,
     receipts: ReceiptReader | None = None,
     reasons: ReasonReader | None = None,
+    ai_tests: AiTestRunner | None = None,
 ) -> Container:
     """Wire the services and task routes from already opened resources."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, work.database)
@@ -253,20 +261,7 @@ def assemble(
         own=OutgoingMessageIngestor(call_window=chat.unknown_send_seconds),
         changes=MessageChanges(buffer),
     )
-    turns = TurnService(
-        uow=uow,
-        agent=agent,
-        announcements=announcements,
-        prompts=ConversationCache(cache, settings.cache.conversation_ttl),
-        leases=LeaseKeeper(uow, for_=chat.conversation_lease_seconds),
-        limits=TurnLimits(
-            lease=chat.conversation_lease_seconds,
-            deadline=chat.turn_deadline_seconds,
-            turns_per_hour=chat.turns_per_customer_hour,
-        ),
-        awaits_transcripts=transcriber is not None,
-        public_url=settings.http.browser_url,
-    )
+    turns = _turns(settings, uow, agent, cache, awaits_transcripts=transcriber is not None)
     media = open_media(settings.http.media_dir, settings.bucket)
     matcher = OrbImageMatcher(work.database, media)
     review = LostSaleReview(work.database, reasons)
@@ -294,6 +289,7 @@ def assemble(
         | shipment_routes(shipments, SqlUnitOfWork.joining)
         | {INDEX_IMAGES_TASK: Route(handle=matcher.handle, is_background=True)}
         | {REVIEW_TASK: Route(handle=review.handle, is_background=True)}
+        | (ai_test_routes(ai_tests, SqlUnitOfWork.joining) if ai_tests else {})
         | {TEMPLATE_SYNC_TASK: Route(handle=templates.handle)}
         | {NUMBER_CHECK_TASK: Route(handle=NumberMonitor(uow, GraphCloudNumbers(graph)).handle)}
         | task_routes(
@@ -356,7 +352,8 @@ async def _open_agent(
     guards: "ResilienceState | None",
     embedder: Embedder | None,
     couriers: CourierGateways,
-) -> AsyncIterator[tuple[ShopAgent, ReceiptReader, ReasonReader]]:
+) -> AsyncIterator[tuple[ShopAgent, ReceiptReader, ReasonReader, AiTestRunner]]:
+    from commerce_agent.infrastructure.ai_tests.player import AiTestPlayer
     from commerce_agent.infrastructure.llm.budgeted_model import BudgetedModel
     from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
     from commerce_agent.infrastructure.llm.lost_reason import ask_lost_reason
@@ -390,8 +387,28 @@ async def _open_agent(
             media=media,
             tool_caller=CustomToolCaller(uow, keys, endpoints),
         )
+
+        @asynccontextmanager
+        async def test_turns(scratch: Database, caller: "ModelCaller") -> AsyncIterator[Handle]:
+            """The same agent, without what leaves the database: media, cache and custom tools."""
+            uow, cache = partial(SqlUnitOfWork, scratch), MemoryCache()
+            async with open_payment_gateways(settings, scratch, keys) as sandbox:
+                agent = shop_agent(
+                    scratch,
+                    ConversationService(uow, CacheChangeNotifier(cache)),
+                    sandbox,
+                    model_settings,
+                    partial(CRMLangGraphRunner, caller),
+                    embedder=embedder,
+                    shipping=DeliveryService(uow, DeliverySettings(uow, keys, couriers)),
+                )
+                yield _turns(settings, uow, agent, cache).handle
+
+        tests = AiTestService(uow, SqlConversationQueries(database), SqlProductQueries(database))
+        player = AiTestPlayer(database, models, settings.llm, model_settings, test_turns)
+        runner = AiTestRunner(tests, player.play)
         model = BudgetedModel(database, model_settings, models.caller)
-        yield agent, ModelReceiptReader(model), partial(ask_lost_reason, model)
+        yield agent, ModelReceiptReader(model), partial(ask_lost_reason, model), runner
 
 
 def shop_agent(
@@ -430,6 +447,31 @@ def shop_agent(
             QuestionService(uow, conversations.announcements),
         ),
         conversations=conversations,
+    )
+
+
+def _turns(
+    settings: PlatformSettings,
+    uow: UnitOfWorkFactory,
+    agent: ShopAgent,
+    cache: Cache,
+    *,
+    awaits_transcripts: bool = False,
+) -> TurnService:
+    chat = settings.conversation
+    return TurnService(
+        uow=uow,
+        agent=agent,
+        announcements=CacheChangeNotifier(cache),
+        prompts=ConversationCache(cache, settings.cache.conversation_ttl),
+        leases=LeaseKeeper(uow, for_=chat.conversation_lease_seconds),
+        limits=TurnLimits(
+            lease=chat.conversation_lease_seconds,
+            deadline=chat.turn_deadline_seconds,
+            turns_per_hour=chat.turns_per_customer_hour,
+        ),
+        awaits_transcripts=awaits_transcripts,
+        public_url=settings.http.browser_url,
     )
 
 

@@ -147,6 +147,10 @@ class Shop:
         await self.add("drafts", member_id=self.member, body=word, **here)
         await self.new("knowledge_questions", question=word, topic=word, **here)
         await self.new("lost_sales", at=now, reason="other", item=word, basket=0, **here)
+        test = {"messages": (word,), "expected": said, "baseline": said, "is_starter": False}
+        test_id = await self.new("ai_tests", is_deleted=False, **test, **here)
+        run_id = await self.new("ai_test_runs", profile={}, fills_baselines=False)
+        await self.add("ai_test_results", run_id=run_id, test_id=test_id, outcome=said, before=said)
         label = {"label_id": self.label, "applied_by": "ai", "actor": "ai", "batch_id": new_id()}
         await self.new("conversation_labels", reason=word, **label, **here)
         plan = {"kind": "scheduled", "state": "scheduled", "planned_at": now, "due_at": now}

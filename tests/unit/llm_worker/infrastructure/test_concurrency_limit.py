@@ -6,7 +6,11 @@ from datetime import timedelta
 import pytest
 
 from llm_worker.infrastructure.llm.backoff import RetryBudget, retry_with_backoff
-from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter, ModelAtCapacity
+from llm_worker.infrastructure.llm.concurrency_limit import (
+    ConcurrencyLimiter,
+    ModelAtCapacity,
+    SpareCapacity,
+)
 from tests.support.llm.fake_time import FakeTime
 
 LONG, NO_TIME = timedelta(seconds=5), timedelta(0)
@@ -149,3 +153,14 @@ async def test_destinations_that_nobody_calls_are_forgotten(calls: Calls) -> Non
     assert calls.running == ["b"]
     for name in "bc":
         await calls.end(name)
+
+
+async def test_background_work_takes_no_slot_and_waits_for_the_live_calls():
+    live = ConcurrencyLimiter(1)
+    spare = SpareCapacity(live)
+
+    async with spare.slot("one", within=NO_TIME), live.slot("one", within=NO_TIME):
+        with pytest.raises(ModelAtCapacity):
+            await spare.slot("one", within=NO_TIME).__aenter__()
+        async with spare.slot("another", within=NO_TIME):
+            assert list(live._slots) == ["one"]

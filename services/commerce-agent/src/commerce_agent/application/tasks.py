@@ -299,6 +299,14 @@ def embed_task() -> Task:
     return Task(queue=Queue.CRM_TASKS, kind=EMBED_TASK, key="all", priority=-1)
 
 
+AI_TESTS_TASK: Final = "ai_tests.play"
+
+
+def ai_tests_task() -> Task:
+    """Build the task, one per shop, that plays the next test of its oldest unfinished run."""
+    return Task(queue=Queue.CRM_TASKS, kind=AI_TESTS_TASK, key="all", priority=-1)
+
+
 INDEX_IMAGES_TASK: Final = "catalogue.index_images"
 
 

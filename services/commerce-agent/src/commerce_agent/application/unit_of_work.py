@@ -31,6 +31,7 @@ from commerce_agent.application.ports.payments.stores import (
 )
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
 from commerce_agent.application.ports.turns.store import TurnSnapshotReader, TurnStore
+from commerce_agent.domain.repositories.ai_test_repository import AiTestRepository
 from commerce_agent.domain.repositories.broadcast_repository import BroadcastRepository
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import (
@@ -101,6 +102,7 @@ class UnitOfWork(Protocol):
     quick_replies: QuickReplyRepository
     knowledge: KnowledgeRepository
     questions: UnansweredQuestions
+    ai_tests: AiTestRepository
     tickets: TicketRepository
     ticket_boards: TicketBoardRepository
     ticket_templates: TicketTemplateRepository

@@ -18,6 +18,7 @@ from commerce_agent.application.queries.receivables import ReceivableQueries
 from commerce_agent.application.queries.return_queries import ReturnQueries
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
+from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
@@ -167,6 +168,7 @@ class HelpdeskServices:
     inbox_queries: SqlInboxQueries
     follow_ups: FollowUpServices
     chat_templates: ChatTemplates
+    ai_tests: AiTestService
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,6 +7,7 @@ from functools import lru_cache, partial
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.queries.channel_queries import ChannelQueries
+from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.application.services.conversations.conversation_service import (
@@ -35,6 +36,7 @@ from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
+from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
 from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
@@ -125,6 +127,7 @@ def _build_helpdesk(
             settings=FollowUpSettings(uow),
         ),
         chat_templates=ChatTemplates(uow, announcements),
+        ai_tests=AiTestService(uow, threads, SqlProductQueries(database)),
     )
 
 

@@ -40,6 +40,10 @@ class Location:
         if self.latitude == 0 == self.longitude:
             raise BadLocation
 
+    @property
+    def url(self) -> str:
+        return f"https://www.google.com/maps?q={self.latitude},{self.longitude}"
+
     def metres_to(self, other: "Location") -> float:
         """Return the great-circle (haversine) distance, accurate to 0.6 %."""
         north = math.radians(other.latitude - self.latitude)

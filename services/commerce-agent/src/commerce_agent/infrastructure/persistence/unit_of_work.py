@@ -29,6 +29,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
 )
 from commerce_agent.application.ports.turns.store import JournalEntry, TurnSnapshotReader, TurnStore
+from commerce_agent.domain.repositories.ai_test_repository import AiTestRepository
 from commerce_agent.domain.repositories.broadcast_repository import BroadcastRepository
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import (
@@ -60,6 +61,7 @@ from commerce_agent.domain.repositories.voucher_repository import VoucherReposit
 from commerce_agent.domain.repositories.whatsapp_template_repository import (
     WhatsAppTemplateRepository,
 )
+from commerce_agent.infrastructure.persistence.ai_tests import SqlAiTestRepository
 from commerce_agent.infrastructure.persistence.alerts.recipients import SqlAlertPhones
 from commerce_agent.infrastructure.persistence.base.lazy import (
     LazyStore,
@@ -192,6 +194,7 @@ class SqlUnitOfWork:
         lambda unit: SqlBroadcastRecipients(unit.tx)
     )
     questions: LazyStore[UnansweredQuestions] = tenant_store(SqlUnansweredQuestions)
+    ai_tests: LazyStore[AiTestRepository] = viewer_store(SqlAiTestRepository)
     messages: LazyStore[MessageStore] = tenant_store(SqlMessageStore)
     out_of_order: LazyStore[OutOfOrderEventStore] = tenant_store(SqlOutOfOrderEventStore)
     sends: LazyStore[SendStore] = LazyStore(lambda unit: SqlSendStore(unit.tx))

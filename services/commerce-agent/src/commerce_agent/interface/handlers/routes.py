@@ -7,6 +7,7 @@ from typing import Any, Final, Protocol, TypeAlias
 from commerce_agent.application import tasks
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
 from commerce_agent.application.ports.webhooks import EventFanOut
+from commerce_agent.application.services.ai_tests.runner import AiTestRunner
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
@@ -41,6 +42,7 @@ _TURN_MARGIN: Final = timedelta(seconds=90)
 """Added to the turn's own deadline, which fires first, so the task's deadline only ends a hang."""
 _FILE_DEADLINE: Final = timedelta(minutes=2)
 """Enough for three slow WAHA requests, or for one transcription."""
+_AI_TEST_DEADLINE: Final = timedelta(hours=1)
 _READ_DEADLINE: Final = timedelta(minutes=20)
 """Includes the wait for an extraction process. The download and the extraction have own limits."""
 
@@ -132,6 +134,13 @@ def broadcast_routes(runner: BroadcastRunner, join: Join) -> dict[str, Route]:
 def shipment_routes(sync: ShipmentSync, join: Join) -> dict[str, Route]:
     """Build the route of the task that books, cancels and checks a shipment."""
     return {tasks.SHIPMENT_TASK: _route(sync, join)}
+
+
+def ai_test_routes(runner: AiTestRunner, join: Join) -> dict[str, Route]:
+    """Build the route of the task that plays a test, whose turns have deadlines of their own."""
+    return {
+        tasks.AI_TESTS_TASK: _route(runner, join, deadline=_AI_TEST_DEADLINE, is_background=True)
+    }
 
 
 def _route(handler: _Handler, join: Join, **options: Any) -> Route:

@@ -20,7 +20,7 @@ TOPICS: Final = {
     "pembayaran": "payments settings/payment-methods settings/tax",
     "pengiriman": "packing shipments/tracking settings/shipping",
     "ai": "ai knowledge",
-    "ajari-ai": "",
+    "ajari-ai": "ai/tests",
     "sehari-hari": "home inbox orders customers tickets search settings/alerts settings/labels"
     " settings/quick-replies settings/notifications settings/follow-ups",
     "retur": "returns settings/returns",

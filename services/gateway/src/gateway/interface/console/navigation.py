@@ -56,6 +56,7 @@ _AI: Final = _page(
     Link("ai", N_("Settings"), Scope.TENANT_WRITE, N_("The bot's model, key, tone and budget")),
     Link("knowledge", N_("Knowledge"), Scope.KNOWLEDGE_READ, N_("FAQ and documents for the AI")),
     Link("knowledge/questions", N_("Not yet answered"), Scope.KNOWLEDGE_WRITE),
+    Link("ai/tests", N_("Tests"), Scope.TENANT_WRITE),
 )
 
 SETTINGS_PAGES: Final = (

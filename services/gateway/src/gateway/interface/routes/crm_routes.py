@@ -49,7 +49,11 @@ from gateway.interface.controllers.crm.reports import (
     expense_controller,
     report_controller,
 )
-from gateway.interface.controllers.crm.setup import reply_check_controller, setup_controller
+from gateway.interface.controllers.crm.setup import (
+    ai_test_controller,
+    reply_check_controller,
+    setup_controller,
+)
 from gateway.interface.controllers.crm.shipments import (
     booking_controller,
     packing_controller,
@@ -114,6 +118,7 @@ CRM_ROUTERS = tuple(
         team_controller,
         alert_controller,
         reply_check_controller,
+        ai_test_controller,
         api_key_controller,
         audit_log_controller,
         dead_letter_controller,

@@ -4,7 +4,8 @@ The limit is per process, and destinations are the same as for circuit breakers.
 """
 
 import asyncio
-from contextlib import AbstractAsyncContextManager, nullcontext
+from collections.abc import AsyncIterator
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -63,6 +64,24 @@ class ConcurrencyLimiter:
         slots.users -= 1
         if not slots.users:
             del self._slots[name]
+
+
+class SpareCapacity(ConcurrencyLimiter):
+    """Admits a call only while less than half of ``live``'s slots are used, and takes none."""
+
+    def __init__(self, live: ConcurrencyLimiter) -> None:
+        super().__init__(live.limit)
+        self._slots = live._slots
+
+    @asynccontextmanager
+    async def slot(
+        self, name: str, *, within: timedelta, waiting: Gauge | None = None
+    ) -> AsyncIterator[None]:
+        while name in self._slots and self._slots[name].users * 2 >= self.limit:
+            if (within := within - _RETRY_DELAY) < timedelta(0):
+                raise ModelAtCapacity(retry_after=_RETRY_DELAY, circuit=name)
+            await asyncio.sleep(_RETRY_DELAY.total_seconds())
+        yield
 
 
 @dataclass(slots=True)

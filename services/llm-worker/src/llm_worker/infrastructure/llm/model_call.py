@@ -130,7 +130,7 @@ class ModelCaller:
     ) -> None:
         self._factory = factory
         self._registry = registry
-        self._limiter = limiter or ConcurrencyLimiter(settings.llm_provider_concurrency)
+        self.limiter = limiter or ConcurrencyLimiter(settings.llm_provider_concurrency)
         self._settings = settings
         self._sleep = sleep
         self._random = dice or random.Random()
@@ -283,7 +283,7 @@ class _Run:
                 message = await breaker.call(attempt)
             else:
                 waiting = meters_of(config.provider, str(config.model)).waiting
-                limiter = self._caller._limiter
+                limiter = self._caller.limiter
                 async with limiter.slot(breaker.name, within=self._until(end), waiting=waiting):
                     message = await breaker.call(attempt)
         except AnswerTooLarge:  # treated as empty; the recorded attempt has the real error

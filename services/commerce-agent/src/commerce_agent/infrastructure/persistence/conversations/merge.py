@@ -98,6 +98,10 @@ _QUESTIONS = text(
     "UPDATE knowledge_questions SET conversation_id = :kept WHERE tenant_id = :tenant"
     " AND conversation_id = :gone"
 )
+_AI_TESTS = text(
+    "UPDATE ai_tests SET conversation_id = :kept WHERE tenant_id = :tenant"
+    " AND conversation_id = :gone"
+)
 # A customer who asked for a product in both conversations is told once. The wider request remains.
 _SECOND_STOCK_REQUESTS = text(
     """
@@ -172,6 +176,7 @@ async def merge_conversations(
         _TICKETS,
         _NOTES,
         _QUESTIONS,
+        _AI_TESTS,
         _SECOND_STOCK_REQUESTS,
         _FOLLOW_UPS,
         _PARTICIPANTS,

@@ -69,7 +69,7 @@ _CLAIM_ADDRESS = Prepared(
     """
     INSERT INTO customer_aliases AS a (tenant_id, address, customer_id)
     VALUES (:tenant, :address, :customer)
-    ON CONFLICT ON CONSTRAINT pk_customer_aliases DO UPDATE SET customer_id = excluded.customer_id
+    ON CONFLICT (tenant_id, address) DO UPDATE SET customer_id = excluded.customer_id
     WHERE a.customer_id = excluded.customer_id RETURNING address
     """
 )

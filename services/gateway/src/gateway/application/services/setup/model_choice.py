@@ -120,11 +120,13 @@ class ModelChoice:
         model: str = "",
         base_url: str = "",
         sees_images: bool | None = None,
+        on_trial: bool = False,
     ) -> ProbeOutcome:
         """Test a provider's model and use it if it works.
 
         Without ``api_key``, the current model's key is used, if it goes to the same address.
         Without ``sees_images``, a new model gets images if its name or the test shows that it sees.
+        With ``on_trial``, another model than the current one is kept for `choose`, but not used.
 
         Raises:
             ModelFieldMissing, InvalidLLMConfig, ProbeTimedOut: the shop keeps its model.
@@ -158,19 +160,23 @@ class ModelChoice:
                 current, name=config.name, tenant_id=tenant_id, api_key=key, api_key_env=None
             )
             sees_images = current.sees_images if sees_images is None else sees_images
+            on_trial = False
         sees = reads_images(str(config.model)) if sees_images is None else sees_images
         await self.configs.create(tenant_id, replace(config, sees_images=sees))
+        is_kept = False
         try:
-            outcome = await self.choose(tenant_id, config.name)
+            outcome = await (self.configs.test if on_trial else self.choose)(tenant_id, config.name)
             if outcome.sees_images and sees_images is None and not sees:
-                await self.set_sees_images(tenant_id, True)
+                await self.set_sees_images(tenant_id, True, config.name)
+            is_kept = outcome.ok
             return outcome
         finally:
-            await self._discard_unused(tenant_id, config.name)
+            if not is_kept:
+                await self.discard_unused(tenant_id, config.name)
 
-    async def set_sees_images(self, tenant_id: TenantId, sees_images: bool) -> None:
+    async def set_sees_images(self, tenant_id: TenantId, sees_images: bool, name: str = "") -> None:
         """Switch images on or off for the shop's model. Raises `KeyNotAllowed` for a shared one."""
-        name = (await self.tenants.get(tenant_id)).llm_config_name
+        name = name or (await self.tenants.get(tenant_id)).llm_config_name
         new = replace(await self.configs.get(tenant_id, name), sees_images=sees_images)
         await self.configs.update(tenant_id, name, lambda _: new, expected_version=new.version)
 
@@ -184,10 +190,10 @@ class ModelChoice:
         if outcome.ok:
             previous = (await self.tenants.get(tenant_id)).llm_config_name
             await self.tenants.update(tenant_id, llm_config_name=name)
-            await self._discard_unused(tenant_id, previous)
+            await self.discard_unused(tenant_id, previous)
         return outcome
 
-    async def _discard_unused(self, tenant_id: TenantId, name: str) -> None:
+    async def discard_unused(self, tenant_id: TenantId, name: str) -> None:
         """Deactivate a configuration made by `connect`, unless the shop uses it."""
         is_used = (await self.tenants.get(tenant_id)).llm_config_name == name
         if name.startswith(_NAME_PREFIX) and not is_used:

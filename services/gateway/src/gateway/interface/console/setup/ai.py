@@ -1,6 +1,6 @@
 """``/console/ai``: how the AI talks, its model and budget, and the playground."""
 
-from dataclasses import replace
+from dataclasses import asdict, replace
 from datetime import timedelta
 from decimal import Decimal
 from typing import Annotated, Any, Final
@@ -9,6 +9,7 @@ from fastapi import Form, Query, Response
 from pydantic import Field
 
 from commerce_agent.application.services.tenants import AiBehaviour, TenantService
+from commerce_agent.domain.entities.ai_test import AiTestRun
 from commerce_agent.domain.entities.tenant import Tenant, Tone
 from commerce_agent.domain.value_objects.reports.cost_rates import USD, CostRates
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
@@ -24,7 +25,12 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.setup.steps import errors_by_field, read_lines, step_done
+from gateway.interface.console.setup.steps import (
+    errors_by_field,
+    is_from_setup,
+    read_lines,
+    step_done,
+)
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import N_, _
@@ -41,6 +47,7 @@ from shared.persistence.unit_of_work import all_or_nothing
 
 router = console_router("/console/ai", Scope.TENANT_WRITE)
 
+TESTS_PAGE: Final = "/console/ai/tests"
 _MINUTE: Final = timedelta(minutes=1)
 _NANOS: Final = 10**9
 _CHAT_MODEL: Final = "*"
@@ -164,29 +171,17 @@ async def save_settings(
 
 @router.post("/behaviour")
 async def save_behaviour(view: CurrentView, form: Annotated[BehaviourForm, Form()]) -> Response:
-    words = form.hand_over_words.replace(",", "\n")
-    instructions = read_lines(
-        "instructions", form.instructions, most=limits.INSTRUCTIONS, longest=limits.INSTRUCTION
-    )
-    behaviour = AiBehaviour(
-        persona=form.persona,
-        instructions=instructions if instructions or form.has_instructions else None,
-        tone=form.tone,
-        hand_over_rules=read_lines(
-            "hand_over_rules",
-            form.hand_over_rules,
-            most=limits.HAND_OVER_RULES,
-            longest=limits.HAND_OVER_RULE,
-        ),
-        hand_over_words=read_lines(
-            "hand_over_words", words, most=limits.HAND_OVER_WORDS, longest=limits.HAND_OVER_WORD
-        ),
-        returns_after=form.returns_after * _MINUTE or None,
-        explains_lost_sales=form.explains_lost_sales,
-    )
     with errors_by_field():
-        await view.tenants.set_behaviour(view.tenant_id, behaviour)
+        await view.tenants.set_behaviour(view.tenant_id, _read_behaviour(form))
     return done(_("Saved. The AI follows this from its next reply."))
+
+
+@router.post("/try")
+async def try_behaviour(view: CurrentView, form: Annotated[BehaviourForm, Form()]) -> Response:
+    saved, wanted = asdict(view.shop.profile), asdict(_read_behaviour(form))
+    changes = {name: wanted[name] for name in saved if wanted.get(name) not in (None, saved[name])}
+    with errors_by_field():
+        return await _offer_run(view, AiTestRun(profile=changes))
 
 
 @router.get("/model/fields")
@@ -206,17 +201,19 @@ async def connect_model(view: CurrentView, form: Annotated[ModelForm, Form()]) -
     view.require(Scope.MODELS_WRITE)
     if form.provider not in PROVIDERS:
         raise FieldError("provider", _("Choose one of the options."))
+    fields = form.model_dump(exclude={"provider"}) | {"on_trial": await _needs_trial(view)}
     with errors_by_field(), errors_on("base_url", InvalidLLMConfig):
         outcome = await view.setup.models.connect(
-            view.tenant_id, PROVIDERS[form.provider], **form.model_dump(exclude={"provider"})
+            view.tenant_id, PROVIDERS[form.provider], **fields
         )
-    return _respond(view, outcome)
+    return await _respond(view, outcome)
 
 
 @router.post("/model/existing")
 async def choose_model(view: CurrentView, form: Annotated[ExistingModelForm, Form()]) -> Response:
     view.require(Scope.MODELS_WRITE)
-    return _respond(view, await view.setup.models.choose(view.tenant_id, form.name))
+    check = view.llm_configs.test if await _needs_trial(view) else view.setup.models.choose
+    return await _respond(view, await check(view.tenant_id, form.name))
 
 
 @router.post("/model/images")
@@ -268,6 +265,46 @@ async def write_in_playground(
     return view.fragment("console/setup/playground.html", **await _playground(view, chat))
 
 
+def _read_behaviour(form: BehaviourForm) -> AiBehaviour:
+    words = form.hand_over_words.replace(",", "\n")
+    instructions = read_lines(
+        "instructions", form.instructions, most=limits.INSTRUCTIONS, longest=limits.INSTRUCTION
+    )
+    return AiBehaviour(
+        persona=form.persona,
+        instructions=instructions if instructions or form.has_instructions else None,
+        tone=form.tone,
+        hand_over_rules=read_lines(
+            "hand_over_rules",
+            form.hand_over_rules,
+            most=limits.HAND_OVER_RULES,
+            longest=limits.HAND_OVER_RULE,
+        ),
+        hand_over_words=read_lines(
+            "hand_over_words", words, most=limits.HAND_OVER_WORDS, longest=limits.HAND_OVER_WORD
+        ),
+        returns_after=form.returns_after * _MINUTE or None,
+        explains_lost_sales=form.explains_lost_sales,
+    )
+
+
+async def _needs_trial(view: View) -> bool:
+    """Check whether another model should be tested first: it would replace a real one."""
+    current = await view.setup.models.current(view.tenant_id)
+    is_change = current and current.provider.is_remote and not is_from_setup(view)
+    return bool(is_change and await view.ai_tests.all(view.tenant_id))
+
+
+async def _offer_run(view: View, run: AiTestRun) -> Response:
+    """Open the tests page with unsaved settings, in place of those that were tried last."""
+    last = await view.ai_tests.latest_run(view.tenant_id)
+    await view.ai_tests.save_run(view.tenant_id, run, start=False)
+    if last and last.model and last.model != run.model:
+        await view.ai_tests.discard_run(view.tenant_id, last)
+        await view.setup.models.discard_unused(view.tenant_id, last.model)
+    return done(go_to=TESTS_PAGE)
+
+
 def _checker_of(tenant: Tenant) -> str:
     return tenant.checking_model or ("" if tenant.checking_off else _CHAT_MODEL)
 
@@ -297,13 +334,20 @@ async def _playground(view: View, address: str | None) -> dict[str, Any]:
     return {"address": address, "chat": chat}
 
 
-def _respond(view: View, outcome: ProbeOutcome) -> Response:
-    if outcome.ok:
-        passed = _("The test passed. This model now answers your customers.")
-        image = {True: _("It read the test photo."), False: _("It could not read the test photo.")}
-        sees = outcome.sees_images
-        return step_done(view, passed if sees is None else f"{passed} {image[sees]}")
-    code = outcome.code or ""
-    field, message = _FAILURES.get(code, ("provider", ""))
-    cause = _(message) if message else message_for_code(code, outcome.detail or "")
-    raise FieldError(field, _("%(cause)s Your model was not changed.", cause=cause))
+async def _respond(view: View, outcome: ProbeOutcome) -> Response:
+    require_working(outcome)
+    if outcome.config != (await view.tenants.get(view.tenant_id)).llm_config_name:
+        return await _offer_run(view, AiTestRun(model=outcome.config))
+    passed = _("The test passed. This model now answers your customers.")
+    image = {True: _("It read the test photo."), False: _("It could not read the test photo.")}
+    sees = outcome.sees_images
+    return step_done(view, passed if sees is None else f"{passed} {image[sees]}")
+
+
+def require_working(outcome: ProbeOutcome) -> None:
+    """Raise a `FieldError` that explains a model's failed test."""
+    if not outcome.ok:
+        code = outcome.code or ""
+        field, message = _FAILURES.get(code, ("provider", ""))
+        cause = _(message) if message else message_for_code(code, outcome.detail or "")
+        raise FieldError(field, _("%(cause)s Your model was not changed.", cause=cause))

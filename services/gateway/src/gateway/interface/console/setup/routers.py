@@ -2,6 +2,7 @@
 
 from gateway.interface.console.setup import (
     ai,
+    ai_tests,
     checklist,
     cloud_numbers,
     hours,
@@ -14,6 +15,7 @@ from gateway.interface.console.setup import (
 SETUP_ROUTERS = (
     checklist.public,
     payment_methods.router,
+    ai_tests.router,
     cloud_numbers.router,  # before the route that would match "cloud" as a number's id
     *(module.router for module in (checklist, shop, hours, payment_accounts, numbers, ai)),
 )

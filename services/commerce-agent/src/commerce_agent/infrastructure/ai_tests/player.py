@@ -1,0 +1,88 @@
+"""Plays one test through the shop's real agent, and judges it."""
+
+from collections.abc import Callable
+from contextlib import AbstractAsyncContextManager
+from dataclasses import dataclass, replace
+from datetime import timedelta
+
+from sqlalchemy import select
+
+from commerce_agent.application.services.ai_tests.chats import exchanges, read_ending, read_visit
+from commerce_agent.domain.entities.ai_test import AiTest, AiTestRun, Outcome
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.infrastructure.ai_tests.chat import ScratchChat, scratch_chat
+from commerce_agent.infrastructure.ai_tests.models import MeteredCaller
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
+from commerce_agent.infrastructure.persistence.model_usage import ModelUsage
+from commerce_agent.infrastructure.persistence.tables import turn_steps
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from llm_worker.application.ports.llm_settings import LLMSettingsSource
+from llm_worker.bootstrap import Models
+from llm_worker.domain.entities.llm_budget import LLMBudgetSpent
+from llm_worker.infrastructure.llm.model_call import ModelCaller
+from shared.config.settings import LlmSettings
+from shared.kernel.errors import DomainError
+from shared.messaging.port import Handle, Postpone
+from shared.persistence.database import Database
+
+
+@dataclass(frozen=True, slots=True)
+class AiTestPlayer:
+    """``turns`` builds the handler of turns on a database and a caller."""
+
+    database: Database
+    models: Models
+    settings: LlmSettings
+    llm: LLMSettingsSource
+    turns: Callable[[Database, ModelCaller], AbstractAsyncContextManager[Handle]]
+
+    async def play(self, tenant: Tenant, run: AiTestRun, test: AiTest) -> Outcome:
+        """Return the outcome, which has no verdict after an outage or at the end of the budget."""
+        caller = MeteredCaller(self.models, self.settings, ModelUsage(self.database, tenant.id))
+        configs = (await self.llm.of(tenant.id, fresh=True)).models
+        active = {name: each for name, each in configs.items() if each.active}
+        model, played = run.model or tenant.llm_config_name, Outcome(verdict="no_verdict")
+        if model not in active:  # a turn would choose another model
+            return replace(played, cause="model_not_found")
+        # The saved checking model comes first, so that a tried model does not judge itself.
+        names = dict.fromkeys((tenant.checker, tenant.llm_config_name, model))
+        judges = [active[n] for n in names if n in active and active[n].provider.is_remote]
+        try:
+            async with scratch_chat(self.database, tenant.id, run) as chat:
+                played = await self._chat(chat, tenant, test, caller)
+            if played.cause:
+                return replace(played, cost_nanos=caller.cost_nanos)
+            if unmet := test.expected.unmet_in(played.found):
+                played = replace(played, verdict="failed", cause=unmet)
+            elif not test.expected.words:
+                played = replace(played, verdict="passed")
+            elif tenant.checker and judges:
+                await _require_budget(caller)
+                played = await caller.judge(judges, played, test.expected.words, tenant.language)
+            else:
+                played = replace(played, cause="offline_model" if tenant.checker else "no_checker")
+        except DomainError as error:
+            played = replace(played, cause=caller.outage or error.code)
+        except Postpone:
+            played = replace(played, cause=caller.outage or "model_unavailable")
+        return replace(played, cost_nanos=caller.cost_nanos)
+
+    async def _chat(
+        self, chat: ScratchChat, tenant: Tenant, test: AiTest, caller: MeteredCaller
+    ) -> Outcome:
+        async with self.turns(chat.database, caller) as turn:
+            for number, text in enumerate(test.messages):
+                await _require_budget(caller)
+                chat_id = await chat.write(text, number, turn)
+        rows = await read_visit(SqlConversationQueries(chat.database), tenant.id, chat_id, None)
+        custom = [each.definition.prompt_name for each in tenant.custom_tools]
+        async with SqlUnitOfWork(chat.database, tenant.id) as uow:
+            found = await read_ending(uow, chat_id, rows)
+            calls = select(turn_steps.c.name).where(turn_steps.c.name.in_(custom))
+            cause = "custom_tool" if await uow.tx.connection.scalar(calls) else caller.outage
+        return Outcome(verdict="no_verdict", cause=cause, chat=exchanges(rows), found=found)
+
+
+async def _require_budget(caller: MeteredCaller) -> None:
+    if await caller.usage.is_over_budget():
+        raise LLMBudgetSpent(retry_after=timedelta(0))

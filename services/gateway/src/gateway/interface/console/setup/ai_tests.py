@@ -1,0 +1,124 @@
+"""``/console/ai/tests``: the shop's tests of its AI, and the latest run."""
+
+from dataclasses import replace
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
+from commerce_agent.domain.entities.ai_test import AiTestRun, Ending
+from commerce_agent.domain.value_objects.reports.cost_rates import USD, CostRates
+from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
+from gateway.application.services.setup.chat_cost import cost_of_messages
+from gateway.crm.dependencies import Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, parse_money
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.setup.ai import TESTS_PAGE, require_working
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import _
+from gateway.wiring.container import SetupServices
+from llm_worker.infrastructure.price_list import load_price_list, prices_of
+from shared.kernel import limits
+from shared.kernel.ids import ConversationId
+
+router = console_router(TESTS_PAGE, Scope.TENANT_WRITE)
+
+Tests = Service[AiTestService]
+Setup = Service[SetupServices]
+
+
+class ExpectationForm(FormModel):
+    words: str = Field(default="", max_length=limits.RAW_TEXT)
+    order_placed: bool | None = None
+    total: str = Field(default="", max_length=limits.AMOUNT)
+    handed_over: bool | None = None
+
+
+@router.get("")
+async def tests_page(
+    view: CurrentView, tests: Tests, open_models: Service[LLMUnitOfWorkFactory]
+) -> Response:
+    every, run = await tests.all(view.tenant_id), await tests.latest_run(view.tenant_id)
+    trial = run if run and run.differs_from(view.shop.profile, view.shop.llm_config_name) else None
+    async with open_models(view.tenant_id) as work:
+        models = {each.name: each for each in await work.models.list()}
+    saved = models.get(view.shop.llm_config_name)
+    tried = models.get(trial.model) if trial and trial.model else saved
+    plays = [(tried, each) for each in every]
+    plays += [(saved, each) for each in every if trial and not each.baseline]
+    paid = [(model, test) for model, test in plays if model and model.provider.is_remote]
+    for model, _test in paid:
+        await load_price_list(model)
+    rates = view.shop.rates if view.shop.rates.rate(USD) else CostRates("USD")
+    return await view.page(
+        "console/ai_tests/page.html",
+        tests=every,
+        run=run,
+        results={each.test_id: each for each in run.results} if run else {},
+        trial=trial,
+        tried=tried,
+        estimate=cost_of_messages([(prices_of(m), len(t.messages)) for m, t in paid], rates),
+    )
+
+
+@router.post("/runs")
+async def start_run(view: CurrentView, tests: Tests, trial: UUID | None = None) -> Response:
+    run = AiTestRun()
+    if trial:
+        tried = await tests.get_run(view.tenant_id, trial)
+        run = AiTestRun(model=tried.model, profile=tried.profile, fills_baselines=True)
+    await tests.save_run(view.tenant_id, run, start=True)
+    return done()
+
+
+@router.post("/runs/{run_id}/save")
+async def save_trial(view: CurrentView, run_id: UUID, tests: Tests, setup: Setup) -> Response:
+    run = await tests.get_run(view.tenant_id, run_id)
+    if run.model:
+        view.require(Scope.MODELS_WRITE)
+        require_working(await setup.models.choose(view.tenant_id, run.model))
+    await tests.apply_run(view.tenant_id, run)
+    return done(_("Saved. The AI follows this from its next reply."))
+
+
+@router.post("/runs/{run_id}/discard")
+async def discard_trial(view: CurrentView, run_id: UUID, tests: Tests, setup: Setup) -> Response:
+    run = await tests.get_run(view.tenant_id, run_id)
+    await tests.discard_run(view.tenant_id, run)
+    await setup.models.discard_unused(view.tenant_id, run.model or "")
+    return done()
+
+
+@router.post("/of-chat/{conversation_id}")
+async def add_test(view: CurrentView, conversation_id: ConversationId, tests: Tests) -> Response:
+    test = await tests.add_from_chat(view.tenant_id, conversation_id)
+    return view.fragment("console/ai_tests/edit.html", test=test, is_new=True)
+
+
+@router.get("/{test_id}")
+async def edit_dialog(view: CurrentView, test_id: UUID, tests: Tests) -> Response:
+    test = await tests.get(view.tenant_id, test_id)
+    return view.fragment("console/ai_tests/edit.html", test=test, is_new=False)
+
+
+@router.post("/{test_id}")
+async def edit_test(
+    view: CurrentView, test_id: UUID, form: Annotated[ExpectationForm, Form()], tests: Tests
+) -> Response:
+    test = await tests.get(view.tenant_id, test_id)
+    expected = Ending(**form.model_dump(exclude={"total"}))
+    if form.order_placed:
+        total = parse_money("total", form.total, view.shop.currency).amount if form.total else None
+        expected = replace(expected, lines=test.expected.lines, total=total)
+    if expected != test.expected:
+        await tests.save(view.tenant_id, replace(test, expected=expected, baseline=None))
+    return done(_("Test saved."))
+
+
+@router.post("/{test_id}/delete")
+async def delete_test(view: CurrentView, test_id: UUID, tests: Tests) -> Response:
+    await tests.remove(view.tenant_id, test_id)
+    return done()

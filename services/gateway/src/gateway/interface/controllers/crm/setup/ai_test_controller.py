@@ -1,0 +1,131 @@
+"""Routes for a shop's tests of its AI, and their runs."""
+
+from typing import Annotated, Literal
+from uuid import UUID
+
+from fastapi import APIRouter, Depends
+from pydantic import Field, StringConstraints
+
+from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
+from commerce_agent.domain.entities.ai_test import AiTest, AiTestRun, Ending, Outcome, Verdict
+from gateway.application.services.llm.configs import LLMConfigs
+from gateway.crm.dependencies import PathTenant, Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import PageOf, RequestBody, ResponseBody, from_attributes
+from shared.kernel import limits
+from shared.kernel.errors import Invalid
+from shared.kernel.ids import ConversationId, TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/ai", tags=["knowledge"], route_class=ApiRoute
+)
+
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
+_WRITES = [Depends(PathTenant(Scope.TENANT_WRITE))]
+Text = Annotated[str, StringConstraints(pattern=r"\S", max_length=limits.MESSAGE)]
+Sku = Annotated[str, Field(max_length=limits.SKU)]
+Count = Annotated[int, Field(ge=0, le=10**12)]
+
+
+class AiTestCreate(RequestBody):
+    """Either `messages` or `conversation_id`. A chat alone expects what happened in it."""
+
+    messages: list[Text] = Field(default=[], max_length=limits.AI_TEST_MESSAGES)
+    conversation_id: ConversationId | None = None
+    expectation: Text | None = Field(default=None, description="The right reply, in words.")
+    order_placed: bool | None = None
+    lines: dict[Sku, Count] | None = Field(default=None, description="Quantities by SKU.")
+    total: Count | None = Field(default=None, description="Minor units, before payment fees.")
+    handed_over: bool | None = None
+
+
+class AiTestResponse(ResponseBody):
+    id: UUID
+    messages: list[str]
+    expected: Ending
+    conversation_id: ConversationId | None
+    is_starter: bool
+
+
+class AiTestRunCreate(RequestBody):
+    """Settings to try without saving them."""
+
+    model: Annotated[str, Field(min_length=1, max_length=limits.CONFIG_NAME)] | None = None
+    persona: str | None = Field(default=None, max_length=limits.PERSONA)
+    instructions: list[str] | None = Field(default=None, max_length=limits.INSTRUCTIONS)
+
+
+class AiTestResultResponse(ResponseBody):
+    test_id: UUID
+    messages: list[str]
+    verdict: Verdict | Literal["waiting"]
+    is_worse: bool = Field(description="It failed, and passed with the saved settings.")
+    outcome: Outcome | None
+    before: Outcome | None
+
+
+class AiTestRunResponse(ResponseBody):
+    id: UUID
+    status: Literal["running", "completed"]
+    model: str | None = Field(description="Null for the shop's own.")
+    passed: int
+    failed: int
+    no_verdict: int
+    results: list[AiTestResultResponse]
+
+    @classmethod
+    def of(cls, run: AiTestRun) -> "AiTestRunResponse":
+        counts = {name: run.count(name) for name in ("passed", "failed", "no_verdict")}
+        return from_attributes(cls, run, **counts)
+
+
+@router.get("/tests")
+async def list_ai_tests(tenant: Reader, tests: Service[AiTestService]) -> PageOf[AiTestResponse]:
+    """List all tests: the shop's own, newest first, and then those made from its catalogue."""
+    return PageOf(data=[AiTestResponse.model_validate(each) for each in await tests.all(tenant)])
+
+
+@router.post("/tests", status_code=201, dependencies=_WRITES)
+async def create_ai_test(
+    body: AiTestCreate, tenant: Reader, tests: Service[AiTestService]
+) -> AiTestResponse:
+    """Add a test. Returns 422 `incomplete_ai_test` without a message or anything to expect."""
+    but = ("messages", "conversation_id", "expectation")
+    expected = body.build(Ending, but=but, words=body.expectation or "")
+    if body.conversation_id is None:
+        test = await tests.save(tenant, AiTest(messages=tuple(body.messages), expected=expected))
+    elif body.messages:
+        raise Invalid("give messages or conversation_id, not both")
+    else:
+        test = await tests.add_from_chat(tenant, body.conversation_id, expected=expected)
+    return AiTestResponse.model_validate(test)
+
+
+@router.delete("/tests/{test_id}", status_code=204, dependencies=_WRITES)
+async def delete_ai_test(test_id: UUID, tenant: Reader, tests: Service[AiTestService]) -> None:
+    """Delete a test and its results."""
+    await tests.remove(tenant, test_id)
+
+
+@router.post("/test-runs", status_code=202, dependencies=_WRITES)
+async def start_ai_test_run(
+    tenant: Reader,
+    tests: Service[AiTestService],
+    models: Service[LLMConfigs],
+    body: AiTestRunCreate | None = None,
+) -> AiTestRunResponse:
+    """Run all tests in the background. `model` names one of the shop's LLM configurations."""
+    profile = body.model_dump(exclude_none=True) if body else {}
+    if model := profile.pop("model", None):
+        await models.get(tenant, model)
+    run = await tests.save_run(tenant, AiTestRun(model=model, profile=profile), start=True)
+    return AiTestRunResponse.of(run)
+
+
+@router.get("/test-runs/{run_id}")
+async def get_ai_test_run(
+    run_id: UUID, tenant: Reader, tests: Service[AiTestService]
+) -> AiTestRunResponse:
+    """Get a run with its results so far. A shop keeps its last 20 runs."""
+    return AiTestRunResponse.of(await tests.get_run(tenant, run_id))

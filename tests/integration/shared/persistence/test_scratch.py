@@ -1,0 +1,36 @@
+"""A scratch database changes nothing of the real one."""
+
+import pytest
+from sqlalchemy import text
+
+from shared.persistence.database import DatabaseUnavailable, open_database
+from shared.persistence.scratch import scratch_database
+from shared.persistence.unit_of_work import Transaction
+from tests.support import rows
+
+RENAME = "UPDATE tenants SET name = 'Coba' RETURNING name"
+
+
+async def test_only_private_tables_can_be_written_and_only_on_their_connection(test_database):
+    tenant, _ = [await rows.a_tenant(test_database) for _ in range(2)]
+    await rows.a_customer(test_database, tenant)
+
+    async def run(sql):
+        async with Transaction(scratch, tenant) as tx:
+            found = list(await tx.connection.scalars(text(sql)))
+            await tx.commit()
+        return found
+
+    async with (
+        open_database(test_database.settings) as real,
+        scratch_database(real, tenant, empty=["customers"], copied=["tenants"]) as scratch,
+    ):
+        assert await run(RENAME) == ["Coba"]
+        assert await run("SELECT count(*) FROM customer_aliases") == [0]
+        with pytest.raises(DatabaseUnavailable):
+            await run("DELETE FROM products RETURNING id")
+        await scratch.engine.dispose()
+        with pytest.raises(DatabaseUnavailable):
+            await run(RENAME)
+
+    assert not await test_database.fetch("SELECT FROM tenants WHERE name = 'Coba'")
