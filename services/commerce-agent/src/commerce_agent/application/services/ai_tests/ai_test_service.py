@@ -73,7 +73,8 @@ class AiTestService:
     ) -> AiTest:
         """Make a test of the customer's last visit, or of the one that ends with a message.
 
-        By default it expects what happened. Raises `ConversationNotFound`, `IncompleteAiTest`.
+        By default it expects what happened. A second test up to the same message replaces the
+        first. Raises `ConversationNotFound`, `IncompleteAiTest`.
         """
         rows = await read_visit(self.threads, tenant_id, chat, up_to)
         if not (pairs := exchanges(rows)):
@@ -85,7 +86,7 @@ class AiTestService:
                 expected = replace(expected, words=pairs[-1][1])
         messages = tuple(asked for asked, _ in pairs)
         test = AiTest(messages=messages, expected=expected, conversation_id=chat)
-        return await self.save(tenant_id, test)
+        return await self.save(tenant_id, replace(test, id=up_to or test.id))
 
     async def remove(self, tenant_id: TenantId, test_id: UUID) -> None:
         test = await self.get(tenant_id, test_id)
