@@ -122,6 +122,7 @@ BODIES: dict[str, Any] = {
     "/conversations": {"phone": "081234567890", "text": "Halo"},
     "/summary": {},
     "/improve-text": {"text": "Halo"},
+    "/{message_id}/correction": {"text": "Halo"},
     "/translate-text": {"text": "Halo", "language": "en"},
     "/send-product": {"product_id": str(new_id())},
     "/send-payment-link": {"order_id": str(new_id())},
@@ -177,7 +178,7 @@ TABLES = (
     "ledger_entries", "reconciliations", "payment_proofs", "returns", "shipments",
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
-    "knowledge_entries", "knowledge_passages", "knowledge_questions",
+    "knowledge_entries", "knowledge_passages", "knowledge_questions", "reply_corrections",
     "ai_tests", "ai_test_runs",
     "participants", "drafts", "follow_ups", "webhook_endpoints", "lost_sales",
     "broadcasts", "broadcast_recipients", "whatsapp_templates",
@@ -306,6 +307,11 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "WITH run AS (INSERT INTO ai_test_runs VALUES ($1, $2, NULL, '{}', false))"
         " INSERT INTO ai_tests VALUES"
         " ($1, $2, $3, '{rahasia}', '{\"words\": \"rahasia\"}', NULL, false, false)",
+        *(shop.id, ids["entry"], ids["conversation"]),
+    )
+    await gateway_db.execute(
+        "INSERT INTO reply_corrections (tenant_id, id, conversation_id, body) VALUES ($1, $2, $3,"
+        " jsonb_build_object('id', $2::uuid, 'text', 'rahasia', 'kind', 'knowledge'))",
         *(shop.id, ids["entry"], ids["conversation"]),
     )
     await gateway_db.execute(

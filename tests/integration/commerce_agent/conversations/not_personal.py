@@ -65,7 +65,7 @@ COLUMNS = {
     "embeddings": "corpus model digest",
     "image_features": "path keypoints thumbnail",
     "import_changes": "name before after",
-    "knowledge_entries": "title text source error warnings image",
+    "knowledge_entries": "title text source error warnings image wordings",
     "knowledge_passages": "text",
     "knowledge_terms": "term",
     "knowledge_uploads": "content",

@@ -137,7 +137,7 @@ class Shop:
             **{"media": said, "fallback": said, "choices": [said], "state": "failed"} | ids,
         )
         await self.db.execute("UPDATE sends SET failed_ids = $2 WHERE id = $1", send, [word])
-        turn = await rows.a_turn(self.db, chat)
+        turn = await rows.a_turn(self.db, chat, reason=word, summary=word)
         search = {"request": {"args": {"query": word}}}
         step = {"turn_id": turn, "step": 1, "lease_epoch": 0, "kind": "tool", "body": search}
         await self.add("turn_steps", name="search_products", result=f'"products":[] {word}', **step)
@@ -151,6 +151,8 @@ class Shop:
         test_id = await self.new("ai_tests", is_deleted=False, **test, **here)
         run_id = await self.new("ai_test_runs", profile={}, fills_baselines=False)
         await self.add("ai_test_results", run_id=run_id, test_id=test_id, outcome=said, before=said)
+        correction = {"id": str(new_id()), "text": word, "kind": "instruction"}
+        await self.new("reply_corrections", body=correction, **here)
         label = {"label_id": self.label, "applied_by": "ai", "actor": "ai", "batch_id": new_id()}
         await self.new("conversation_labels", reason=word, **label, **here)
         plan = {"kind": "scheduled", "state": "scheduled", "planned_at": now, "due_at": now}

@@ -75,7 +75,12 @@ STEPS: st.SearchStrategy[JournalStep] = st.one_of(
         handles=st.lists(HANDLES, max_size=3).map(tuple),
         state=st.none() | st.sampled_from(ConversationState),
     ),
-    st.builds(DraftRejectedStep, problems=st.lists(TEXT, max_size=3).map(tuple)),
+    st.builds(
+        DraftRejectedStep,
+        problems=st.lists(TEXT, max_size=3).map(tuple),
+        draft=TEXT,
+        claims=st.lists(st.tuples(TEXT, TEXT), max_size=3).map(tuple),
+    ),
     st.builds(DraftDiscardedStep, draft=TEXT),
 )
 

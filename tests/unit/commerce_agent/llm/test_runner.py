@@ -127,7 +127,9 @@ async def test_a_price_nobody_supplied_is_mended_once() -> None:
 
     assert await shop.run(journal) == Draft(text="Sebentar ya Kak.", prompt_version=PROMPT_VERSION)
     reason = '"Rp10.000": no tool or text of the shop gave this amount; look the product up'
-    assert DraftRejectedStep(problems=(reason,)) in journal.steps
+    claims = (("amount", "Rp10.000"),)
+    rejected = DraftRejectedStep(problems=(reason,), draft="Harganya Rp10.000", claims=claims)
+    assert rejected in journal.steps
     assert reason in str(shop.seen()[-1].content)
 
 
@@ -161,7 +163,8 @@ async def test_a_description_sets_no_price_and_no_account() -> None:
     )
     journal = shop.journal("kopi")
     await shop.run(journal)
-    [rejected] = [step for step in journal.steps if isinstance(step, DraftRejectedStep)]
+    rejected, again = [step for step in journal.steps if isinstance(step, DraftRejectedStep)]
+    assert again == rejected
     assert [each.split(":")[0] for each in rejected.problems] == ['"1234567890"', '"Rp1"']
 
 

@@ -30,6 +30,7 @@ from commerce_agent.domain.value_objects.ids import UserId
 from gateway.application.services.assistant import AssistantJobs, ReplyFacts, StaffAssistant
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.outreach import Outreach
+from gateway.application.services.conversations.reply_corrections import ReplyCorrections
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.domain.entities.staff import MembersOnly
 from gateway.wiring.container import Container, HelpdeskServices
@@ -276,6 +277,12 @@ async def get_assistant(request: Request) -> StaffAssistant:
             open_models=container.open_models,
         ),
     )
+
+
+@_composed
+async def get_reply_corrections(request: Request) -> ReplyCorrections:
+    uow, helpdesk = get_container(request).unit_of_work, await helpdesk_for(request)
+    return ReplyCorrections(uow, await get_assistant(request), helpdesk.ai_tests)
 
 
 @_composed

@@ -186,3 +186,25 @@ async def test_erasure_removes_transcripts_and_what_a_crashed_gateway_left(chat,
 
     assert await chat.job_texts() == [("(erased)", None)]
     assert not await gateway_db.fetch("SELECT FROM messages WHERE content::text LIKE '%Braga%'")
+
+
+async def test_a_correction_is_judged_by_one_counted_call_or_else_becomes_knowledge(chat):
+    db, url = chat.jobs.db, f"/conversations/{chat.id}/messages"
+    [sent] = (await chat.rest("GET", url)).json()["data"]
+    correct = f"messages/{sent['id']}/correction"
+    chat.jobs.llm.script('```json\n{"kind": "instruction", "title": "Panggil Bunda."}\n```')
+
+    assert (await chat.ask(correct, text="panggil bunda dong")).json()["title"] == "Panggil Bunda."
+    assert chat.prompt()[1]["correction"] == "panggil bunda dong"
+    assert await chat.job_texts() == [("(erased)", "(erased)")]
+    assert await db.fetchval("SELECT calls FROM llm_usage WHERE tenant_id = $1", chat.shop.id) == 1
+
+    await db.execute(
+        "INSERT INTO llm_budgets (tenant_id, tokens_per_day) VALUES ($1, 0)"
+        " ON CONFLICT (tenant_id) DO UPDATE SET tokens_per_day = 0",
+        chat.shop.id,
+    )
+    assert (await chat.ask(correct, text="Buka jam 9.")).json()["kind"] == "knowledge"
+    await db.execute("UPDATE tenants SET llm_config_name = 'offline' WHERE id = $1", chat.shop.id)
+    assert (await chat.ask(correct, text="Buka jam 8.")).json()["kind"] == "knowledge"
+    assert len(chat.jobs.llm.requests) == 1

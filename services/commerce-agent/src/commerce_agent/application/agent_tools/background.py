@@ -1,6 +1,7 @@
 """The customer, their orders, the shop's offers and earlier lookups, as the model sees them."""
 
 from collections.abc import Sequence
+from itertools import accumulate
 from typing import Any, Final
 from zoneinfo import ZoneInfo
 
@@ -10,6 +11,8 @@ from commerce_agent.application.agent_tools.prices import money_text
 from commerce_agent.application.agent_tools.vouchers import public_vouchers
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
+from commerce_agent.domain.services.knowledge.ranking import words_in
+from commerce_agent.domain.services.knowledge.terms import query_words
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -21,6 +24,8 @@ from commerce_agent.domain.value_objects.replies import TurnFacts
 
 _MAX_NAME_LENGTH: Final = 40
 _MAX_LOOKUPS_LENGTH: Final = 2000
+_MAX_CORRECTIONS_LENGTH: Final = 2000
+_OVERRIDE: Final = "Corrected by the owner; overrides other passages, never prices or stock"
 _MAX_ITEMS: Final = 3
 _MAX_NOTE_LENGTH: Final = 200
 _UNDECIDED: Final = "only requested; staff have not decided"
@@ -54,17 +59,33 @@ def describe_background(
         if each.shown and (length := len(as_result(each.shown))) <= space:
             lookups.append(each.shown)
             space -= length
+    corrections = _corrections(context)
+    # as the shop's own texts, all of them reach the checking model, and none is a fallback reply
+    known |= TurnFacts(shop=tuple(f"{_OVERRIDE}:\n{each}" for each in corrections))
     data = {
         "customer_name": name,
         "their_orders": [_order(context, each, returns) for each in orders],
         "categories": background.categories,
         "vouchers": vouchers,
         "looked_up_earlier": lookups,
+        f"{_OVERRIDE}; newest first": [{"passage": each} for each in corrections],
     }
     given = {key: value for key, value in data.items() if value}
     return ToolOutcome(
         result=as_result(given) if given else "", known=known, handles=context.handles.take_new()
     )
+
+
+def _corrections(context: AgentContext) -> list[str]:
+    """Fill the space with the corrections that share words with the message, then the newest.
+
+    A model that sees a correction needs neither a search nor the same words to apply it.
+    """
+    texts = context.background.corrections
+    words = query_words(context.said) if texts else ()
+    best = sorted(texts, key=lambda text: -len(words_in(text, words)))
+    ends = zip(best, accumulate(map(len, best)), strict=True)
+    return sorted((text for text, end in ends if end <= _MAX_CORRECTIONS_LENGTH), key=texts.index)
 
 
 def _order(context: AgentContext, order: Order, returns: Sequence[Return]) -> dict[str, Any]:

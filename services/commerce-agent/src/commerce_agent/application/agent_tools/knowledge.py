@@ -49,6 +49,8 @@ class KnowledgeTools:
         if not (topic_of(query) and safety.is_question(f"{context.said}\n{query}")):
             return _outcome([], related=hits)
         note = _UNLESS_RELATED if hits else _STAFF_ASKED
+        if context.background.corrections:  # one may answer it in other words
+            note = f"If one of the owner's corrections answers it, use that. Otherwise: {note}"
         outcome = _outcome([], related=hits, staff_asked=True, note=note)
         return await self._ask(context, query, outcome)
 

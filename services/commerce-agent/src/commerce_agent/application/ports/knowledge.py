@@ -21,6 +21,8 @@ class StoredPassage:
     source: str
     text: str
     image: str | None = None
+    is_correction: bool = False
+    wordings: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -179,11 +179,20 @@ class MessageRow:
     revoked_at: datetime | None
     error_detail: str | None = None
     """The reason for a failed send, written for staff."""
+    has_trace: bool = False
+    """True for an AI reply and for the message that announces a hand-over."""
 
     @property
     def description(self) -> str:
         """The text, preceded by a bracketed description of anything that is not text."""
         return describe(self.content_type, self.text, self.content)
+
+    @property
+    def is_staff_text(self) -> bool:
+        """True for a text that a person wrote to the customer."""
+        return (
+            self.by in ("staff", "phone") and self.kind == "message" and self.content_type == "text"
+        )
 
     @property
     def transcript(self) -> str | None:
@@ -230,6 +239,9 @@ class TurnRow:
     steps: tuple[StepRow, ...]
     journal_removed_at: datetime | None = None
     """When retention removed the steps."""
+    reason: str | None = None
+    """The reason of a hand-over, or the `FallbackReason` of a fallback reply."""
+    summary: str | None = None
 
     @property
     def sources(self) -> list[SourceRow]:

@@ -3,10 +3,11 @@
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from typing import Final
+from typing import Final, Literal, TypeAlias
+from uuid import UUID
 
 from commerce_agent.domain.services.knowledge.plain_text import with_tables, without_struck_text
-from commerce_agent.domain.value_objects.ids import KnowledgeId
+from commerce_agent.domain.value_objects.ids import KnowledgeId, ProductId
 from commerce_agent.domain.value_objects.text import BadText, line, paragraph
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, NotFound
@@ -106,6 +107,10 @@ class KnowledgeEntry(Aggregate):
     """They last until the text is changed."""
     image: str | None = None
     """The media path of an image that the agent may send. The file belongs to this entry."""
+    is_correction: bool = False
+    """A correction of a reply. It overrides other entries, and turns get it without a search."""
+    wordings: str = ""
+    """Other ways to ask the title. They are only searched, and last until the title is changed."""
     updated_at: datetime
     version: int = 1
 
@@ -113,8 +118,8 @@ class KnowledgeEntry(Aggregate):
         """Change the title or the text. Raises `BadText`, `EntryBeingRead`."""
         if self.status is EntryStatus.READING:
             raise EntryBeingRead
-        if title is not None:
-            self.title = valid_title(title)
+        if title is not None and valid_title(title) != self.title:
+            self.title, self.wordings = valid_title(title), ""
         if text is not None:
             if (text := valid_text(text)) != self.text:
                 is_struck = without_struck_text(text) != text
@@ -140,6 +145,28 @@ class KnowledgeEntry(Aggregate):
     def fail_reading(self, error: str, *, at: datetime) -> None:
         """Record the failure. The text of an earlier successful read stays in use."""
         self.status, self.error, self.updated_at = EntryStatus.FAILED, error, at
+
+
+CorrectionKind: TypeAlias = Literal["knowledge", "instruction", "price", "stock", "consent"]
+"""Only the first two are saved. The others are matters of the catalogue or the settings."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReplyCorrection:
+    """The owner's correction of one reply, and what became of it."""
+
+    id: UUID
+    """The id of the reply, or of a message that was typed on the shop's phone."""
+    text: str
+    kind: CorrectionKind
+    title: str = ""
+    """The entry's question, or the standing instruction."""
+    quotes_customer: bool = False
+    entry_id: KnowledgeId | None = None
+    product_id: ProductId | None = None
+    conflict: str = ""
+    """The passage or standing instruction that may contradict it."""
+    conflict_entry_id: KnowledgeId | None = None
 
 
 def valid_title(title: str) -> str:

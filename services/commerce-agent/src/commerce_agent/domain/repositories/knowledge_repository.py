@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 from typing import Protocol
 
-from commerce_agent.domain.entities.knowledge import KnowledgeEntry
+from commerce_agent.domain.entities.knowledge import KnowledgeEntry, ReplyCorrection
 from commerce_agent.domain.services.knowledge.passages import Passage
 from commerce_agent.domain.value_objects.ids import KnowledgeId
+from shared.kernel.ids import ConversationId
 
 
 class KnowledgeRepository(Protocol):
@@ -42,3 +43,7 @@ class KnowledgeRepository(Protocol):
     async def find_upload(self, entry: KnowledgeEntry) -> bytes | None: ...
 
     async def remove_upload(self, entry: KnowledgeEntry) -> None: ...
+
+    async def corrections(self, chat: ConversationId) -> list[ReplyCorrection]: ...
+
+    async def save_correction(self, chat: ConversationId, correction: ReplyCorrection) -> None: ...

@@ -22,7 +22,6 @@ from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     Block,
     Draft,
-    DraftRejectedStep,
     HandedOver,
     Journal,
     ModelResponseStep,
@@ -292,8 +291,9 @@ class _AgentRun:
         shown = replace(self._overview, facts=(*self._overview.facts, STAFF_NOTIFIED))
         draft = replace(response, text=text, tool_calls=())
         left = min(self._time_left() / 2, _PARTING_CHECK_TIME)
-        is_refused = await self._check.problems(draft, blocks, shown, left)
-        return insert_blocks("" if is_refused else to_whatsapp(text), sent)
+        if problems := await self._check.problems(draft, blocks, shown, left):
+            await self._check.reject(draft, problems)
+        return insert_blocks("" if problems else to_whatsapp(text), sent)
 
     def _has_only_untranscribed(self) -> bool:
         messages = view.customer_messages(self._journal.steps)
@@ -318,9 +318,9 @@ class _AgentRun:
         is_last = (
             view.repairs_since_last_message(steps) or view.model_calls(steps) >= MAX_MODEL_CALLS
         )
+        await self._check.reject(draft, problems)
         if is_last or NO_VERDICT in problems:  # a repaired draft could not be checked either
             return await self._replace_draft(draft, problems)
-        await self._journal.record_rejection(DraftRejectedStep(problems=tuple(map(str, problems))))
         return None
 
     async def _replace_draft(
@@ -337,8 +337,6 @@ class _AgentRun:
         if step is None:
             is_due = answer and (is_unchecked or not fallback.blocks)
             return replace(fallback, text=str(answer)) if is_due else fallback
-        # if the customer writes again first, the model must not take its draft for sent
-        await self._journal.record_rejection(DraftRejectedStep(problems=tuple(map(str, problems))))
         await self._journal.record_response(step)
         return None
 

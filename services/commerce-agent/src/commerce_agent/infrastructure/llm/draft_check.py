@@ -9,6 +9,7 @@ from typing import Final
 from commerce_agent.application.agent_tools.context import ToolOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     Block,
+    DraftRejectedStep,
     Journal,
     ModelResponseStep,
     ToolResultStep,
@@ -105,6 +106,13 @@ class DraftCheck:
             reason = "the answer is cut off in the middle; write a shorter one"
             found.insert(0, Problem(FactKind.NAME, text[-30:], reason))
         return found or list(await self._unsourced_claims(draft, shown, sent, left))
+
+    async def reject(self, draft: ModelResponseStep, problems: Sequence[Problem]) -> None:
+        """Journal a refusal, for the model's repair and for the trace."""
+        claims = tuple(("unchecked" if e is NO_VERDICT else e.topic, e.text) for e in problems)
+        await self._journal.record_rejection(
+            DraftRejectedStep(problems=tuple(map(str, problems)), draft=draft.text, claims=claims)
+        )
 
     def answer(
         self, draft: ModelResponseStep, problems: Sequence[Problem], language: str

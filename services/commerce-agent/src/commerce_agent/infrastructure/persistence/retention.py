@@ -85,7 +85,7 @@ _JOURNALS: Final = Removal(
                     END)
             WHERE tenant_id = :tenant AND turn_id = ANY(:ids) AND {_IS_KEPT_STEP}
         )
-        UPDATE turns SET journal_removed_at = platform_now()
+        UPDATE turns SET journal_removed_at = platform_now(), summary = NULL
         WHERE tenant_id = :tenant AND id = ANY(:ids)
     """,
 )

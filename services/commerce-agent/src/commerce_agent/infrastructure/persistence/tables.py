@@ -271,6 +271,8 @@ turns = Table(
     Column("conversation_id", UUID, nullable=False),
     Column("state", Text, nullable=False, server_default="open"),
     Column("outcome", Text),
+    Column("reason", Text),
+    Column("summary", Text),
     Column("discards", SmallInteger, nullable=False, server_default="0"),
     Column("reply_id", UUID),
     Column("llm_config_name", Text),

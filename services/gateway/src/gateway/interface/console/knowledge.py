@@ -176,7 +176,7 @@ async def answer_question(
 ) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
     if not form.is_for_everyone:
-        _warn_of_personal_details(title=form.title, text=form.text)
+        warn_of_personal_details(title=form.title, text=form.text)
     await view.knowledge.questions.answer(
         view.tenant_id,
         question_id,
@@ -235,7 +235,7 @@ async def delete_entry(view: CurrentView, entry_id: KnowledgeId) -> Response:
     return done(_("Deleted. The AI no longer uses it."), go_to=router.prefix)
 
 
-def _warn_of_personal_details(**fields: str) -> None:
+def warn_of_personal_details(**fields: str) -> None:
     for field, text in fields.items():
         if found := find_personal_details(text):
             message = _(

@@ -21,7 +21,7 @@ from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.delivery import Location
 from gateway.interface.formatting.values import date_and_time, words
-from gateway.interface.i18n.translations import N_, _
+from gateway.interface.i18n.translations import N_, _, messages_in
 
 _AI_GRACE_PERIOD: Final = timedelta(minutes=1)
 _ELAPSED_TIME: Final = re.compile(r"data-since>[^<]*")
@@ -35,8 +35,22 @@ _PLATFORM_REASONS: Final = {
     "too_many_replies": N_("very many messages in a few minutes, perhaps from a bot"),
     "too_many_turns": N_("this customer has used up their AI answers for the hour"),
     "llm_budget_spent": N_("the AI's budget for today is spent"),
+    "invalid_draft": N_("no draft passed the check"),
+    "unchecked": N_("the checking model gave no verdict"),
+    "caps": N_("the request was too long for one reply"),
+    "no_answer": N_("the model wrote nothing usable"),
+    "refused": N_("the model refused to answer"),
 }
 """These say all that the platform's own, English summary would."""
+_REFUSALS: Final = {
+    "amount": N_("not one of your prices or totals"),
+    "offer": N_("a discount that you do not give"),
+    "stock": N_("does not agree with your stock"),
+    "order": N_("does not agree with the order"),
+    "unsourced": N_("your knowledge and settings do not say this"),
+    "unchecked": _PLATFORM_REASONS["unchecked"],
+}
+_OTHER_REFUSAL: Final = N_("an unknown link or number, or unfit for a chat")
 _STATUS_CHANGES: Final = {
     "open": N_("%(actor)s reopened the chat"),
     "pending": N_("%(actor)s put the chat on hold"),
@@ -102,8 +116,25 @@ def hand_over_lines(handover: Mapping[str, Any]) -> tuple[str, str]:
     reason, summary = handover["reason"], handover["summary"]
     if reason in _PLATFORM_REASONS:
         return _(_PLATFORM_REASONS[reason]), ""
-    text = _(_HAND_OVER_REASONS[reason]) if reason in _HAND_OVER_REASONS else words(reason)
+    as_error = next(iter(messages_in(f"error {reason}").values()), words(reason))
+    text = _(_HAND_OVER_REASONS[reason]) if reason in _HAND_OVER_REASONS else as_error
     return text, "" if summary == reason else summary.removeprefix(f"{reason}:").strip()
+
+
+def refusals(body: Mapping[str, Any]) -> list[str]:
+    """Say why a journal step's draft was refused. Older steps have only the model's text."""
+    claims = ((text, _(_REFUSALS.get(why, _OTHER_REFUSAL))) for why, text in body.get("claims", ()))
+    return [f"“{text}”: {why}" if text else why for text, why in claims] or body.get("problems", [])
+
+
+def turn_ending(turn: TurnRow) -> list[str]:
+    """Say why a turn ended in a hand-over or a fallback reply, if it did."""
+    if turn.reason is None:
+        return []
+    reason, summary = hand_over_lines({"reason": turn.reason, "summary": turn.summary or ""})
+    if turn.outcome == "handed_over":
+        return [_("Handed over: %(reason)s", reason=reason), *filter(None, [summary])]
+    return [_("Standard reply: %(reason)s", reason=reason)]
 
 
 def map_url(place: Location | Mapping[str, Any]) -> str:
@@ -157,6 +188,8 @@ def _calls(turn: TurnRow) -> list[Mapping[str, Any]]:
 CHAT_FILTERS: Final = {
     "describe_activity": describe_activity,
     "hand_over_lines": hand_over_lines,
+    "refusals": refusals,
+    "turn_ending": turn_ending,
     "map_url": map_url,
     "revision": revision,
     "attachment_details": attachment_details,

@@ -218,3 +218,5 @@ class ReplyTraceResponse(ResponseBody):
     steps: list[TraceStepResponse]
     sources: list[SourceResponse] = []
     journal_removed_at: datetime | None = None
+    reason: str | None = Field(default=None, description="Of a hand-over or a fallback reply.")
+    explanations: list[str] = []

@@ -39,6 +39,8 @@ class Background:
     lookups: tuple[Lookup, ...] = ()
     blocks: tuple[str, ...] = ()
     """The blocks of earlier turns, and notifications. An optional block may not have been sent."""
+    corrections: tuple[str, ...] = ()
+    """The latest entries that correct a reply, each as its question and answer."""
     order_ids: frozenset[OrderId] = frozenset()
     """The customer's open orders, those with a request, and those that were looked up lately."""
     may_have_basket: bool = True

@@ -277,6 +277,9 @@ class DraftRejectedStep:
     """Journal step: the reply check rejected the preceding draft, and the model must repair it."""
 
     problems: tuple[str, ...]
+    draft: str = ""
+    claims: tuple[tuple[str, str], ...] = ()
+    """The cause and the words of each problem, for the trace."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

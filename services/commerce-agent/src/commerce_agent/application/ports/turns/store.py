@@ -20,7 +20,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ShopFeatures,
     ToolResultStep,
 )
-from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
@@ -97,7 +97,12 @@ class TurnStore(Protocol):
         *,
         reply_id: ReplyId | None = None,
         prompt_version: str | None = None,
+        reason: str | None = None,
     ) -> None: ...
+
+    async def hand_over(self, chat: ConversationId, cause: HandOver, reply_id: ReplyId) -> None:
+        """End the open turn with a hand-over. If none is open, store one without steps."""
+        ...
 
     async def end_open(self, conversation_id: ConversationId, outcome: TurnOutcome) -> None:
         """End the open turn, if there is one."""

@@ -4,7 +4,6 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
-from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.notifications.orders import announce_placed, send_notice
 from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -75,7 +74,7 @@ async def hand_over_to_staff(
     await uow.messages.settle(
         conversation.id, MessageResolution.HANDED_OVER, by=reply_id, with_unclaimed=True
     )
-    await uow.turns.end_open(conversation.id, TurnOutcome.HANDED_OVER)
+    await uow.turns.hand_over(conversation.id, handover, reply_id)
     tenant = await uow.tenants.get(conversation.tenant_id)
     language = language or await language_for(uow, conversation)
     opens = tenant.business_hours.next_opening(at)

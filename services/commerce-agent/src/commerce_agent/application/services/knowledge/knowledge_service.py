@@ -95,10 +95,7 @@ class KnowledgeService:
     async def remove(self, tenant_id: TenantId, entry_id: KnowledgeId) -> None:
         """Delete an entry and its image. Raises `EntryNotFound`."""
         async with self.uow(tenant_id) as uow:
-            entry = await uow.knowledge.get(entry_id)
-            await _remove_image_file(uow, entry)
-            await uow.knowledge.remove(entry)
-            await uow.tx.enqueue(embed_task())
+            await remove_entry(uow, await uow.knowledge.get(entry_id))
             await uow.commit()
 
     @asynccontextmanager
@@ -116,6 +113,12 @@ class KnowledgeService:
         except (Invalid, NotFound, Conflict):
             await files.remove(path)
             raise
+
+
+async def remove_entry(uow: UnitOfWork, entry: KnowledgeEntry) -> None:
+    await _remove_image_file(uow, entry)
+    await uow.knowledge.remove(entry)
+    await uow.tx.enqueue(embed_task())
 
 
 async def _remove_image_file(uow: UnitOfWork, entry: KnowledgeEntry) -> None:
@@ -155,6 +158,7 @@ async def has_room(uow: UnitOfWork, text: str, *, instead_of: str = "") -> bool:
 
 async def index_entry(uow: UnitOfWork, entry: KnowledgeEntry) -> None:
     """Replace the entry's passages in the search index, and have them embedded."""
-    passages = await asyncio.to_thread(passages_of, entry.title, entry.text) if entry.text else []
+    titles = f"{entry.title} {entry.wordings}"
+    passages = await asyncio.to_thread(passages_of, titles, entry.text) if entry.text else []
     await uow.knowledge.index(entry, passages)
     await uow.tx.enqueue(embed_task())

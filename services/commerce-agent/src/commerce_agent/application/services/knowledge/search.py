@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Final
 
@@ -113,6 +113,7 @@ class EmbeddingUpdate:
 
 
 MAX_RESULTS: Final = 50
+_MIN_CANDIDATES: Final = 10
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -157,13 +158,13 @@ class KnowledgeSearch:
         # a price list often has only amounts, and no word for them
         prices = {word.text for word in words if "harga" in word.terms}
         subject = {word: weight for word, weight in weights.items() if word not in prices}
-        best = list(scores)[: max(limit, MAX_RESULTS) if prices else limit]
+        best = list(scores)[: max(limit, MAX_RESULTS if prices else _MIN_CANDIDATES)]
         passages = await self.index.passages(tenant_id, best)
         nearest = ranking.clearly_nearest(similar)
         hits = []
         for key in filter(passages.__contains__, best):
             passage = passages[key]
-            in_title = ranking.words_in(passage.title, words)
+            in_title = ranking.words_in(f"{passage.title} {passage.wordings}", words)
             matched = in_title | lexical.matched.get(key, frozenset())
             is_relevant = key == nearest or any(
                 ranking.is_relevant(each, matched=matched, in_title=in_title)
@@ -172,6 +173,8 @@ class KnowledgeSearch:
             if prices:
                 has_price = is_relevant and any(find_amounts(passage.text, "IDR"))
                 scores[key] = (scores[key] + has_price) / 2
+            if is_relevant and passage.is_correction:  # it precedes all but far better matches
+                scores[key] *= 2
             hits.append(
                 KnowledgeHit(
                     entry_id=KnowledgeId(key[0]),
@@ -184,4 +187,5 @@ class KnowledgeSearch:
                     image=passage.image,
                 )
             )
-        return sorted(hits, key=lambda hit: -hit.score)[:limit]
+        hits.sort(key=lambda hit: -hit.score)
+        return [replace(hit, score=min(hit.score, 1.0)) for hit in hits[:limit]]

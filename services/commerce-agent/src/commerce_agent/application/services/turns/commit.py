@@ -77,7 +77,11 @@ async def _queue_reply(
     )
     await _link_recaps(uow, draft, reply_id)
     await uow.turns.end(
-        context.turn_id, TurnOutcome.REPLIED, reply_id=reply_id, prompt_version=draft.prompt_version
+        context.turn_id,
+        TurnOutcome.REPLIED,
+        reply_id=reply_id,
+        prompt_version=draft.prompt_version,
+        reason=draft.fault,
     )
     conversation.settle(oldest_waiting=answered.oldest_waiting)
     if conversation.first_unanswered_at is not None:

@@ -9,7 +9,11 @@ from commerce_agent.domain.services.reply_check.links import (
     find_addresses,
     find_long_numbers,
 )
+from commerce_agent.domain.services.reply_check.scan import MASK, mask, scan
 from commerce_agent.domain.services.reply_check.visible_text import visible_text
+from commerce_agent.domain.services.reply_check.vocabulary import PERCENT
+from commerce_agent.domain.value_objects.text import tidy_line
+from shared.kernel import limits
 
 _ORDER_NUMBER: Final = re.compile(r"\b\d*[A-Z][A-Z0-9]*-\d{4}-\d{4,}\b", re.IGNORECASE)
 _PAYMENT_LINK: Final = re.compile(r"midtrans|xendit|xen\.to|\b(?:pay|payment|checkout|invoice)s?\b")
@@ -38,3 +42,10 @@ def find_personal_details(text: str) -> list[PersonalDetail]:
         PersonalDetail.ACCOUNT_NUMBER: ContactKind.ACCOUNT in numbers,
     }
     return [detail for detail, is_there in found.items() if is_there]
+
+
+def without_details(question: str) -> str:
+    """Drop a question's amounts, links and numbers, which as a title would be the shop's facts."""
+    found = scan(PERCENT.sub(" ", _ORDER_NUMBER.sub(" ", question)), "IDR")
+    text = mask(mask(found.text, found.amounts), found.long_numbers)
+    return tidy_line(text.replace(MASK, " "), longest=limits.KNOWLEDGE_TITLE)

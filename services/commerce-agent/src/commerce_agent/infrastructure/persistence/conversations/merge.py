@@ -91,17 +91,13 @@ _LABELS = text(
     "UPDATE conversation_labels SET conversation_id = :kept WHERE tenant_id = :tenant"
     " AND conversation_id = :gone"
 )
-_NOTES = text(
-    "UPDATE notes SET conversation_id = :kept WHERE tenant_id = :tenant AND conversation_id = :gone"
+_MOVE = (
+    "UPDATE {} SET conversation_id = :kept WHERE tenant_id = :tenant AND conversation_id = :gone"
 )
-_QUESTIONS = text(
-    "UPDATE knowledge_questions SET conversation_id = :kept WHERE tenant_id = :tenant"
-    " AND conversation_id = :gone"
-)
-_AI_TESTS = text(
-    "UPDATE ai_tests SET conversation_id = :kept WHERE tenant_id = :tenant"
-    " AND conversation_id = :gone"
-)
+_MOVED_AS_THEY_ARE = [
+    text(_MOVE.format(table))
+    for table in ("notes", "knowledge_questions", "reply_corrections", "ai_tests")
+]
 # A customer who asked for a product in both conversations is told once. The wider request remains.
 _SECOND_STOCK_REQUESTS = text(
     """
@@ -174,9 +170,7 @@ async def merge_conversations(
         _SECOND_LABELS,
         _LABELS,
         _TICKETS,
-        _NOTES,
-        _QUESTIONS,
-        _AI_TESTS,
+        *_MOVED_AS_THEY_ARE,
         _SECOND_STOCK_REQUESTS,
         _FOLLOW_UPS,
         _PARTICIPANTS,

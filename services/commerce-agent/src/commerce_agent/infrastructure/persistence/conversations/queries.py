@@ -62,7 +62,7 @@ _THREAD = f"""
            CAST(m.content->>'ack' AS smallint) AS ack, m.native_id, m.reply_to,
            m.answered_by AS reply_id, NULL AS author, NULL AS error_code,
            NULL AS error_detail, m.recovered,
-           m.sent_at AS at, m.edited_at, m.revoked_at, {{place}} AS place
+           m.sent_at AS at, m.edited_at, m.revoked_at, {{place}} AS place, false AS has_trace
     FROM messages m WHERE m.tenant_id = :tenant AND m.conversation_id = {{conversation}}
     UNION ALL
     SELECT s.id, 'out', {_FROM_US}, 'message',
@@ -74,7 +74,9 @@ _THREAD = f"""
                 ELSE s.state END,
            s.ack, coalesce(s.native_id, s.echoed_id), s.reply_to, s.reply_id, s.author,
            s.error_code, CASE s.state WHEN 'failed' THEN s.error_detail END,
-           false, s.created_at, NULL, NULL, s.created_at
+           false, s.created_at, NULL, NULL, s.created_at, s.kind = 'ai' OR s.kind = 'notice' AND (
+               SELECT id FROM turns WHERE tenant_id = :tenant AND reply_id = s.reply_id LIMIT 1
+           ) IS NOT NULL
     FROM sends s WHERE s.tenant_id = :tenant AND s.conversation_id = {{conversation}}
 """  # noqa: S608 - only our own expressions are put in
 

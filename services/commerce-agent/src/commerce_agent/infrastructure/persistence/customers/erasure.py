@@ -8,6 +8,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
+from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
 from commerce_agent.infrastructure.persistence.reports.totals import remove_facts
 from shared.alerts import WHATSAPP_ALERT_TASK
 from shared.jobs import ERASED_TEXT, STAFF_ASSISTANT_TEMPLATE
@@ -242,6 +243,8 @@ async def erase_customer_data(
         return None
     files = (await connection.execute(_FILES, params)).scalars().all()
     params["numbers"] = (await connection.execute(_NUMBERS, params)).scalars().all()
+    for chat in conversations:
+        await SqlKnowledgeRepository(connection, tenant_id).erase_quotes(chat)
     for statement in _ERASE_STATEMENTS:
         await connection.execute(statement, params)
     await remove_facts(connection, tenant_id, conversations)  # they quote searches

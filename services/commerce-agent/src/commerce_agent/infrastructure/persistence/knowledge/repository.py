@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Final
 
+from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, RowMapping, Table, delete, exists, func, insert, select, text
 from sqlalchemy import text as sql
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -14,9 +15,11 @@ from commerce_agent.domain.entities.knowledge import (
     EntryStatus,
     KnowledgeEntry,
     ReadWarning,
+    ReplyCorrection,
 )
-from commerce_agent.domain.services.knowledge.passages import Passage
+from commerce_agent.domain.services.knowledge.passages import Passage, passages_of
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
+from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -28,10 +31,12 @@ from commerce_agent.infrastructure.persistence.knowledge.tables import (
     knowledge_passages,
     knowledge_terms,
     knowledge_uploads,
+    reply_corrections,
 )
 from shared.kernel.ids import ConversationId, TenantId, new_id
 from shared.persistence.mapping import from_row, to_row
 
+_CORRECTION: Final = TypeAdapter(ReplyCorrection)
 _INSERT_PASSAGES: Final = text(
     """
     WITH passages AS (
@@ -103,6 +108,25 @@ class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
                 "terms": [term for passage in passages for term in passage.terms],
             },
         )
+
+    async def corrections(self, chat: ConversationId) -> list[ReplyCorrection]:
+        own = {"tenant_id": self._tenant_id, "conversation_id": chat}
+        bodies = await self._connection.scalars(select(reply_corrections.c.body).filter_by(**own))
+        return list(map(_CORRECTION.validate_python, bodies))
+
+    async def save_correction(self, chat: ConversationId, correction: ReplyCorrection) -> None:
+        key = {"tenant_id": self._tenant_id, "conversation_id": chat, "id": correction.id}
+        body = _CORRECTION.dump_python(correction, mode="json")
+        await self._connection.execute(delete(reply_corrections).filter_by(**key))
+        await self._connection.execute(insert(reply_corrections).values(body=body, **key))
+
+    async def erase_quotes(self, chat: ConversationId) -> None:
+        """Retitle the corrections whose title is still the question as the customer wrote it."""
+        for each in await self.corrections(chat):
+            entry = await self.find(each.entry_id) if each.entry_id else None
+            if entry and each.quotes_customer and entry.title == each.title:
+                entry.title, entry.wordings = tidy_line(entry.text), ""
+                await self.index(entry, passages_of(entry.title, entry.text))
 
     async def _delete(self, table: Table, entry: KnowledgeEntry) -> None:
         await self._connection.execute(delete(table).where(*self._of(table, entry)))

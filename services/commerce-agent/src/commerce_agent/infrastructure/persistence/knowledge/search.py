@@ -25,6 +25,7 @@ from commerce_agent.domain.services.knowledge.terms import QueryWord
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, connection
 from shared.persistence.driver.prepared import Prepared
+from shared.persistence.mapping import from_row
 from shared.persistence.provisioning import HAS_PGVECTOR
 from shared.persistence.unit_of_work import Transaction
 
@@ -64,11 +65,11 @@ _MATCH: Final = Prepared(
 )
 _PASSAGES: Final = Prepared(
     """
-    SELECT k.entry_id, k.position, e.title, e.source, e.image, p.text
+    SELECT k.entry_id, k.position, e.*, p.text
     FROM unnest(CAST(:entries AS uuid[]), CAST(:positions AS int[])) AS k(entry_id, position),
          LATERAL (SELECT text FROM knowledge_passages WHERE tenant_id = :tenant
                   AND entry_id = k.entry_id AND position = k.position OFFSET 0) AS p,
-         LATERAL (SELECT title, source, image FROM knowledge_entries
+         LATERAL (SELECT title, source, image, is_correction, wordings FROM knowledge_entries
                   WHERE tenant_id = :tenant AND id = k.entry_id OFFSET 0) AS e
     """
 )
@@ -126,12 +127,7 @@ class SqlKnowledgeIndex:
         values = {"tenant": tenant_id, "entries": entries, "positions": positions}
         async with Transaction(self._database, tenant_id) as tx:
             rows = await _PASSAGES.fetch(tx.connection, values)
-        return {
-            (row["entry_id"], row["position"]): StoredPassage(
-                title=row["title"], source=row["source"], text=row["text"], image=row["image"]
-            )
-            for row in rows
-        }
+        return {(row["entry_id"], row["position"]): from_row(StoredPassage, row) for row in rows}
 
 
 CANDIDATES: Final = 100

@@ -1,6 +1,7 @@
 """Knowledge tables: entries, passages, the search indexes and unanswered questions."""
 
 from sqlalchemy import (
+    Boolean,
     CheckConstraint,
     Column,
     ForeignKeyConstraint,
@@ -11,7 +12,7 @@ from sqlalchemy import (
     Table,
     Text,
 )
-from sqlalchemy.dialects.postgresql import ARRAY, BIT, REAL, UUID
+from sqlalchemy.dialects.postgresql import ARRAY, BIT, JSONB, REAL, UUID
 
 from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
@@ -33,6 +34,8 @@ knowledge_entries = Table(
     Column("error", Text),
     Column("warnings", ARRAY(Text), nullable=False, server_default="{}"),
     Column("image", Text),
+    Column("is_correction", Boolean, nullable=False, server_default="false"),
+    Column("wordings", Text, nullable=False, server_default=""),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
@@ -40,6 +43,7 @@ knowledge_entries = Table(
     CheckConstraint("kind in ('qa', 'text', 'file', 'page')", name="kind"),
     CheckConstraint("status in ('reading', 'ready', 'failed')", name="status"),
     Index("ix_knowledge_entries_with_image", "tenant_id", postgresql_where="image IS NOT NULL"),
+    Index("ix_knowledge_entries_corrections", "tenant_id", postgresql_where="is_correction"),
 )
 
 knowledge_passages = Table(
@@ -100,6 +104,17 @@ knowledge_questions = Table(
     Index("ix_knowledge_questions_conversation", "conversation_id"),
 )
 """Unanswered questions. Erasing a customer deletes theirs with the conversation."""
+
+reply_corrections = Table(
+    "reply_corrections",
+    metadata,
+    tenant_id(),
+    Column("conversation_id", UUID, nullable=False),
+    Column("id", UUID, nullable=False),
+    Column("body", JSONB, nullable=False),
+    PrimaryKeyConstraint("tenant_id", "conversation_id", "id"),
+    belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
+)
 
 embeddings = Table(
     "embeddings",

@@ -111,6 +111,13 @@ _LOOKUPS = f"""
       AND s.body -> 'facts' IS NOT NULL AND starts_with(s.result, '{{')
     ORDER BY earlier.started_at DESC, earlier.id DESC, s.step DESC, s.call LIMIT 8
 """
+_CORRECTIONS = """
+    SELECT concat_ws(chr(10), title, (SELECT string_agg(text, chr(10) ORDER BY position)
+                                      FROM knowledge_passages
+                                      WHERE tenant_id = :tenant AND entry_id = e.id))
+    FROM knowledge_entries e WHERE tenant_id = :tenant AND is_correction AND length(text) < 1000
+    ORDER BY updated_at DESC LIMIT 50
+"""
 _THEIR_ORDERS = "FROM orders o WHERE o.tenant_id = :tenant AND o.customer_id = c.customer_id"
 _RECENT_ORDERS = f"""
     {_THEIR_ORDERS} AND o.created_at > moment.now
@@ -123,6 +130,7 @@ BACKGROUND_SQL: Final = f"""
     jsonb_build_object(
         'categories', ARRAY({_CATEGORIES}), 'vouchers', ARRAY({_VOUCHERS}),
         'lookups', ARRAY({_LOOKUPS}), 'blocks', ARRAY({_BLOCKS}),
+        'corrections', ARRAY({_CORRECTIONS}),
         'has_basket', EXISTS (SELECT {_THEIR_ORDERS} AND o.status = 'draft'),
         'may_ask_change', EXISTS (
             SELECT {_RECENT_ORDERS} AND o.status IN ({sql_list(IN_PROGRESS_STATUSES)})
@@ -162,6 +170,7 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
         vouchers=tuple(islice(_usable_vouchers(row["vouchers"]), _MAX_VOUCHERS)),
         lookups=tuple(_lookups(row["lookups"], tenant)),
         blocks=tuple(row["blocks"]),
+        corrections=tuple(row["corrections"]),
         order_ids=frozenset(OrderId(UUID(each)) for each in order_ids),
         may_have_basket=row["has_basket"],
         has_returns=bool(row["with_returns"]),

@@ -34,6 +34,7 @@ from shared.channels.choices import Choices
 from shared.kernel.cart import Cart
 
 _FACTS = TypeAdapter(TurnFacts)
+_REJECTION = TypeAdapter(DraftRejectedStep)
 _SHOWS = TypeAdapter(dict[str, ShownProduct])
 _KINDS: dict[type[JournalStep], str] = {
     CustomerMessageStep: "read",
@@ -93,7 +94,8 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "known": _FACTS.dump_python(step.known, mode="json", exclude_defaults=True),
         }
     if isinstance(step, DraftRejectedStep):
-        return {"problems": list(step.problems)}
+        claims = list(map(list, step.claims))
+        return {"problems": list(step.problems), "draft": step.draft, "claims": claims}
     return {"draft": step.draft}
 
 
@@ -132,7 +134,7 @@ def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
             known=_FACTS.validate_python(body.get("known", {})),
         )
     if kind == "check":
-        return DraftRejectedStep(problems=tuple(body["problems"]))
+        return _REJECTION.validate_python(body)
     if kind == "discard":
         return DraftDiscardedStep(draft=body["draft"])
     raise ValueError(f"no journal step is of kind {kind!r}")

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any, Final
 
-from sqlalchemy import BigInteger, Text, select, update
+from sqlalchemy import BigInteger, Text, func, insert, select, update
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 
@@ -14,6 +14,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
 )
 from commerce_agent.application.ports.turns.store import JournalEntry, OpenTurn, TurnOutcome
+from commerce_agent.domain.entities.conversation import HandOver
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
@@ -107,7 +108,7 @@ _ADD_HANDLES = _statement(
 )
 _END = Prepared(
     """
-    UPDATE turns SET state = 'ended', outcome = :outcome, reply_id = :reply,
+    UPDATE turns SET state = 'ended', outcome = :outcome, reply_id = :reply, reason = :reason,
                      prompt_version = :prompt_version, ended_at = platform_now()
     WHERE tenant_id = :tenant AND id = :turn
     """
@@ -195,6 +196,7 @@ class SqlTurnStore(TenantStore):
         *,
         reply_id: ReplyId | None = None,
         prompt_version: str | None = None,
+        reason: str | None = None,
     ) -> None:
         values = {
             "tenant": self._tenant_id,
@@ -202,8 +204,21 @@ class SqlTurnStore(TenantStore):
             "outcome": outcome.value,
             "reply": reply_id,
             "prompt_version": prompt_version,
+            "reason": reason,
         }
         await _END.defer(self._connection, values)
+
+    async def hand_over(self, chat: ConversationId, cause: HandOver, reply_id: ReplyId) -> None:
+        own = {"tenant_id": self._tenant_id, "conversation_id": chat}
+        end = {"state": "ended", "outcome": TurnOutcome.HANDED_OVER.value, "reply_id": reply_id}
+        row = end | {
+            "reason": cause.reason,
+            "summary": cause.summary,
+            "ended_at": func.platform_now(),
+        }
+        open_turn = update(turns).filter_by(**own, state="open")
+        if not (await self._connection.execute(open_turn.values(row))).rowcount:
+            await self._connection.execute(insert(turns).values(id=new_id(), **own, **row))
 
     async def end_open(self, conversation_id: ConversationId, outcome: TurnOutcome) -> None:
         await self._execute(_END_OPEN, conversation=conversation_id, outcome=outcome.value)

@@ -10,9 +10,11 @@ from gateway.interface.console.inbox import (
     panel,
     participants,
     reading,
+    reply_corrections,
 )
 
 router = APIRouter()
 # `outreach` first: its fixed paths would otherwise be read as conversation ids.
 for _module in (outreach, reading, actions, composer, panel, participants, assistant):
     router.include_router(_module.router)
+router.include_router(reply_corrections.router)

@@ -73,8 +73,7 @@ async def reply_trace_fragment(
 ) -> Response:
     """Render the trace of an AI reply: its input, tool calls and tool results."""
     turn = await explanations.get_turn(desk.tenant_id, conversation_id, message_id)
-    may_correct = desk.caller.may(Scope.TENANT_WRITE)
-    return page("console/inbox/_why.html", turn=turn, may_correct=may_correct)
+    return page("console/inbox/_why.html", turn=turn)
 
 
 @router.get("/{conversation_id}/messages/{message_id}/file")

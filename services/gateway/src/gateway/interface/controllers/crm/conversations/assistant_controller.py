@@ -1,11 +1,14 @@
-"""Routes for the writing help in a conversation. They return text and send nothing."""
+"""Routes for the writing help in a conversation, and for correcting a reply. They send nothing."""
 
 from typing import Annotated
+from uuid import UUID
 
 from fastapi import APIRouter, Depends
 from pydantic import Field
 
+from commerce_agent.domain.entities.knowledge import CorrectionKind, ReplyCorrection
 from gateway.application.services.assistant import StaffAssistant
+from gateway.application.services.conversations.reply_corrections import ReplyCorrections
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
@@ -37,6 +40,20 @@ class TranslationRequest(ImprovementRequest):
 
 class AssistantResponse(ResponseBody):
     text: str = Field(description="Written by a model and not checked. It has not been sent.")
+
+
+class ReplyCorrectionRequest(RequestBody):
+    text: str | None = Field(default=None, max_length=limits.MESSAGE)
+
+
+class ReplyCorrectionResponse(ResponseBody):
+    kind: CorrectionKind = Field(description="Nothing is saved for `price`, `stock` and `consent`.")
+    text: str
+    title: str = Field(description="The entry's question, or the standing instruction.")
+    entry_id: UUID | None
+    product_id: UUID | None
+    conflict: str = Field(description="A passage or an instruction that may contradict it.")
+    conflict_entry_id: UUID | None
 
 
 router = APIRouter(
@@ -93,3 +110,22 @@ async def translate_text(
     """Translate a text, by default into the language in which the customer writes."""
     text = await assistant.translate(tenant, conversation_id, body.text, body.language)
     return AssistantResponse(text=text)
+
+
+@router.post("/messages/{message_id}/correction", response_model=ReplyCorrectionResponse)
+async def correct_reply(
+    conversation_id: ConversationId,
+    message_id: UUID,
+    tenant: Annotated[TenantId, Depends(PathTenant(Scope.KNOWLEDGE_WRITE))],
+    caller: CurrentCaller,
+    corrections: Service[ReplyCorrections],
+    body: ReplyCorrectionRequest | None = None,
+) -> ReplyCorrection:
+    """Say what a reply should have been. A staff message needs no `text`: it is the answer.
+
+    Also needs `conversations:read`. Correcting the same reply again revises what was saved.
+    """
+    caller.require(Scope.CONVERSATIONS_READ)
+    return await corrections.correct(
+        tenant, conversation_id, message_id, (body and body.text) or ""
+    )

@@ -10,7 +10,6 @@ from commerce_agent.application.queries.conversation_queries import (
     ConversationQueries,
     ConversationRow,
     InboxView,
-    TurnRow,
 )
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
@@ -19,6 +18,7 @@ from commerce_agent.application.services.conversations.inbox_service import Inbo
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import LabelId, UserId
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
@@ -32,8 +32,11 @@ from gateway.crm.dependencies import (
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import MembersOnly
 from gateway.interface.errors import errors
+from gateway.interface.formatting.chat import refusals, turn_ending
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_response
+from gateway.interface.i18n.negotiation import language_of
+from gateway.interface.i18n.translations import use_language
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, set_etag
 from gateway.interface.schemas.conversations import (
     ActivityResponse,
@@ -302,16 +305,24 @@ async def return_to_ai(
     return await rows.get(tenant, conversation_id)
 
 
-@router.get("/{conversation_id}/messages/{message_id}/why", response_model=ReplyTraceResponse)
+@router.get("/{conversation_id}/messages/{message_id}/why")
 async def get_reply_trace(
     conversation_id: ConversationId,
     message_id: UUID,
     tenant: Reader,
     explanations: Service[ReplyTraceService],
-) -> TurnRow:
-    """Get the trace of an AI reply.
+    language: Annotated[Language, Depends(language_of)] = Language.ENGLISH,
+) -> ReplyTraceResponse:
+    """Get the trace of an AI reply, or of the message that announces a hand-over.
 
     The trace shows what the AI read, its tool results, the model, the prompt and the token counts.
-    Returns 404 `reply_not_found` if the message is not an AI reply.
+    `explanations` gives the reasons for refused drafts, a fallback or a hand-over, in the language
+    of `Accept-Language`. Returns 404 `reply_not_found` for any other message.
     """
-    return await explanations.get_turn(tenant, conversation_id, message_id)
+    turn = await explanations.get_turn(tenant, conversation_id, message_id)
+    with use_language(language):
+        reasons = [
+            *(each for step in turn.steps for each in refusals(step.body)),
+            *turn_ending(turn),
+        ]
+    return ReplyTraceResponse.model_validate(turn).model_copy(update={"explanations": reasons})

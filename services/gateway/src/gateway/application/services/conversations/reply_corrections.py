@@ -1,0 +1,203 @@
+"""Turns the owner's correction of a reply into knowledge or a standing instruction."""
+
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from itertools import dropwhile, takewhile
+from typing import Final
+from uuid import UUID
+
+from pydantic import BaseModel, ValidationError
+
+from commerce_agent.application.queries.conversation_queries import MessageRow, ReplyNotFound
+from commerce_agent.application.queries.tenant_queries import TenantRow
+from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
+from commerce_agent.application.services.knowledge import knowledge_service as entries
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.ai_test import Ending, IncompleteAiTest
+from commerce_agent.domain.entities.knowledge import (
+    CorrectionKind,
+    EntryKind,
+    KnowledgeFull,
+    ReplyCorrection,
+)
+from commerce_agent.domain.services.knowledge import personal_details as details
+from commerce_agent.domain.services.knowledge.catalogue_claims import catalogue_claim
+from commerce_agent.domain.value_objects.ids import KnowledgeId
+from commerce_agent.domain.value_objects.replies import ProductFact
+from commerce_agent.domain.value_objects.text import BadText, paragraph, tidy_line
+from gateway.application.services.assistant import StaffAssistant, TextMissing
+from shared.kernel import limits
+from shared.kernel.errors import DomainError
+from shared.kernel.ids import ConversationId, TenantId
+
+_CONTEXT_MESSAGES: Final = 6
+_TASK: Final = """\
+The owner says in "correction" what the last message of "chat" should have said or done. Answer \
+with JSON only, its texts in the owner's language:
+"kind": "price" (prices, discounts, shipping fees), "stock", "consent" (ordering or messaging \
+without the customer's yes), "instruction" (only how to talk or behave), or else "knowledge".
+"title": for knowledge, the question that it answers, as any customer could ask it, without \
+personal details; for an instruction, one short sentence in the imperative.
+"wordings": for knowledge, five short ways to ask it with other words, slang included.
+"contradicts": the key in "existing" of the text that contradicts the correction, or null."""
+
+
+class _Judgement(BaseModel):
+    kind: CorrectionKind = "knowledge"
+    title: str | None = None
+    wordings: list[str] | None = None
+    contradicts: int | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ReplyCorrections:
+    """Corrections in the chats that one caller may see. ``assistant`` reads and asks the model."""
+
+    uow: UnitOfWorkFactory
+    assistant: StaffAssistant
+    tests: AiTestService
+
+    async def read(
+        self, tenant_id: TenantId, chat: ConversationId, message_id: UUID
+    ) -> tuple[list[MessageRow], ReplyCorrection | None]:
+        """Return a reply followed by the messages before it, and its earlier correction.
+
+        Raises `ConversationNotFound`, `ReplyNotFound`.
+        """
+        rows: list[MessageRow] = []
+        cursor = None
+        while len(rows) < _CONTEXT_MESSAGES:
+            page = await self.assistant.conversations.messages(tenant_id, chat, cursor=cursor)
+            shown = (each for each in page.data if each.kind == "message" and not each.revoked_at)
+            rows += shown if rows else dropwhile(lambda each: each.id != message_id, shown)
+            if not (cursor := page.next_cursor):
+                break
+        if not rows or not (rows[0].has_trace or rows[0].is_staff_text):
+            raise ReplyNotFound
+        async with self.uow(tenant_id) as uow:
+            return rows, await _find(uow, chat, rows[0].reply_id or message_id)
+
+    async def correct(
+        self, tenant_id: TenantId, chat: ConversationId, message_id: UUID, text: str
+    ) -> ReplyCorrection:
+        """Save or revise a reply's correction, and its AI test.
+
+        An empty text takes a staff message as it is.
+        Raises the errors of `read`, and `TextMissing`, `BadText`, `KnowledgeFull`.
+        """
+        rows, earlier = await self.read(tenant_id, chat, message_id)
+        if not text.strip() and rows[0].is_staff_text:
+            text = rows[0].text or ""
+            if details.find_personal_details(text):
+                raise BadText("This has details of one customer. Write the answer.", field="text")
+        if not (text := paragraph(text, field="text", longest=limits.MESSAGE)):
+            raise TextMissing(field="text")
+        with suppress(IncompleteAiTest):  # the customer had not written yet
+            await self.tests.add_from_chat(
+                tenant_id, chat, up_to=message_id, expected=Ending(words=text)
+            )
+        if earlier and earlier.text == text:
+            return earlier
+        shop = await self.assistant.tenants.get(tenant_id)
+        new, wordings = await self._judge(shop, chat, rows, text, earlier)
+        if new.kind in ("knowledge", "instruction"):
+            async with self.uow(tenant_id) as uow:
+                await uow.conversations.get(chat)  # its lock makes a second request wait
+                new = await _save(uow, new, wordings, await _find(uow, chat, new.id))
+                await uow.knowledge.save_correction(chat, new)
+                await uow.commit()
+        return new
+
+    async def _judge(
+        self,
+        shop: TenantRow,
+        chat: ConversationId,
+        rows: list[MessageRow],
+        text: str,
+        earlier: ReplyCorrection | None,
+    ) -> tuple[ReplyCorrection, str]:
+        """Decide what a correction becomes, and give other wordings of its question."""
+        facts, recent, question = self.assistant.facts, rows[:_CONTEXT_MESSAGES], _question(rows)
+        said = list(map(_words, recent))
+        new = ReplyCorrection(id=rows[0].reply_id or rows[0].id, text=text, kind="knowledge")
+        found = [await facts.catalogue.search(shop.id, each) for each in (text, *said) if each]
+        products = {each.name: each for result in found for each in result.products}
+        named = ((each.name, v) for each in products.values() for v in each.variants)
+        variants = [ProductFact(name, v.name, v.current_price.amount) for name, v in named]
+        claim, name = catalogue_claim(text, question, said, variants, shop.currency)
+        new = replace(new, product_id=products[name].id if name else None)
+        if claim:
+            return replace(new, kind=claim), ""
+
+        own = (earlier.entry_id, earlier.title) if earlier else ()
+        searches = [await facts.knowledge.search(shop.id, each) for each in (question, text)]
+        hits = [each for result in searches for each in result if each.entry_id not in own]
+        others: dict[str, tuple[str, KnowledgeId | None]]
+        others = {f"{each.title}\n{each.text}": (each.text, each.entry_id) for each in hits}
+        others |= {each: (each, None) for each in shop.profile.instructions if each not in own}
+        nearest = next((f"{each.title}\n{each.text}" for each in hits if each.relevant), "")
+        existing = {str(number): each for number, each in enumerate(others)}
+        messages = [{each.by: _words(each)} for each in reversed(recent)]
+        data = {"chat": messages, "correction": text, "existing": existing}
+        judged = _Judgement()
+        with suppress(DomainError, ValidationError):  # without a model, it becomes knowledge
+            output = await self.assistant.jobs.run(shop, chat, _TASK, data)
+            judged = judged.model_validate_json(output[output.find("{") : output.rfind("}") + 1])
+            nearest = existing.get(str(judged.contradicts), "")
+
+        conflict, entry_id = others.get(nearest, ("", None))
+        new = replace(new, kind=judged.kind, conflict=conflict, conflict_entry_id=entry_id)
+        if judged.kind == "instruction":
+            title = tidy_line(judged.title or text, longest=limits.KNOWLEDGE_TITLE)
+            return replace(new, title=title), ""
+        general = details.without_details(judged.title or "")
+        title = general or details.without_details(question) or tidy_line(text)
+        # a search that finds the contradicted passage must find its correction too
+        wordings = " ".join((*(judged.wordings or ()), conflict))
+        return replace(new, title=title, quotes_customer=not general), wordings
+
+
+def _words(message: MessageRow) -> str:
+    return message.transcript or message.text or ""
+
+
+def _question(rows: list[MessageRow]) -> str:
+    """Join the customer's last messages before the reply, which is the first row."""
+    since = dropwhile(lambda each: each.by != "customer", rows)
+    return " ".join([_words(e) for e in takewhile(lambda e: e.by == "customer", since)][::-1])
+
+
+async def _find(uow: UnitOfWork, chat: ConversationId, reply: UUID) -> ReplyCorrection | None:
+    """Find a reply's correction, unless the owner has deleted what it became."""
+    for each in (each for each in await uow.knowledge.corrections(chat) if each.id == reply):
+        if each.entry_id:
+            return each if await uow.knowledge.find(each.entry_id) else None
+        if each.title in (await uow.tenants.get(uow.tx.tenant_id)).profile.instructions:
+            return each
+    return None
+
+
+async def _save(
+    uow: UnitOfWork, new: ReplyCorrection, wordings: str, earlier: ReplyCorrection | None
+) -> ReplyCorrection:
+    """Put a correction in the place of the earlier one. An instruction needs room in the list."""
+    if earlier and earlier.text == new.text:
+        return earlier
+    tenant, now = await uow.tenants.get(uow.tx.tenant_id), await uow.now()
+    entry = await uow.knowledge.find(earlier.entry_id) if earlier and earlier.entry_id else None
+    replaced = (new.title, earlier and earlier.title)
+    kept = [each for each in tenant.profile.instructions if each not in replaced]
+    fits = len(kept) < limits.INSTRUCTIONS and len(new.title) <= limits.INSTRUCTION
+    added = [new.title] if new.kind == "instruction" and fits else []
+    tenant.update(profile=replace(tenant.profile, instructions=(*kept, *added)), at=now)
+    if added:
+        if entry:
+            await entries.remove_entry(uow, entry)
+        return new
+    if not await entries.has_room(uow, new.text, instead_of=entry.text if entry else ""):
+        raise KnowledgeFull
+    entry = entry or await entries.add_entry(uow, title=new.title, text=new.text, kind=EntryKind.QA)
+    entry.edit(title=new.title, text=new.text, at=now)
+    entry.is_correction, entry.wordings = True, tidy_line(wordings, longest=limits.KNOWLEDGE_QUERY)
+    await entries.index_entry(uow, entry)
+    return replace(new, kind="knowledge", entry_id=entry.id)

@@ -1,0 +1,49 @@
+"""The dialog in which the owner corrects a reply, or saves a staff reply as the answer."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from gateway.application.services.conversations.reply_corrections import ReplyCorrections
+from gateway.crm.dependencies import Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel
+from gateway.interface.console.knowledge import warn_of_personal_details
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from shared.kernel import limits
+from shared.kernel.ids import ConversationId
+
+router = console_router("/console/inbox", Scope.KNOWLEDGE_WRITE)
+
+
+class CorrectionForm(FormModel):
+    text: str = Field(max_length=limits.MESSAGE)
+    is_for_everyone: bool = False
+
+
+@router.get("/{conversation_id}/messages/{message_id}/correction")
+async def correction_dialog(
+    conversation_id: ConversationId,
+    message_id: UUID,
+    view: CurrentView,
+    corrections: Service[ReplyCorrections],
+) -> Response:
+    rows, earlier = await corrections.read(view.tenant_id, conversation_id, message_id)
+    return view.fragment("console/inbox/_correction.html", reply=rows[0], earlier=earlier)
+
+
+@router.post("/{conversation_id}/messages/{message_id}/correction")
+async def correct_reply(
+    conversation_id: ConversationId,
+    message_id: UUID,
+    view: CurrentView,
+    corrections: Service[ReplyCorrections],
+    form: Annotated[CorrectionForm, Form()],
+) -> Response:
+    if not form.is_for_everyone:
+        warn_of_personal_details(text=form.text)
+    result = await corrections.correct(view.tenant_id, conversation_id, message_id, form.text)
+    return view.fragment("console/inbox/_correction.html", result=result)
