@@ -269,8 +269,8 @@ def _access(url: str | None, key: str | None, path: Path | None) -> tuple[str, s
     if url is None:
         base_url(data_dir)  # raises if no local server runs, which is the more useful error
     raise CommandFailed(
-        "Jobs need an API key: set AI_PLATFORM_API_KEY, or make one with: ai-platform keys create "
-        "--tenant SLUG --name NAME --scope jobs:write"
+        "This needs an API key: set AI_PLATFORM_API_KEY, or make one with: ai-platform keys create "
+        "--tenant SLUG --name NAME --scope jobs:write (for ai-tests: --scope '*')"
     )
 
 

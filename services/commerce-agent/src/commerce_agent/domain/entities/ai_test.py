@@ -110,8 +110,12 @@ class AiTestRun:
     results: tuple[AiTestResult, ...] = ()
 
     @property
+    def waiting(self) -> list[AiTestResult]:
+        return [each for each in self.results if each.outcome is None]
+
+    @property
     def status(self) -> Literal["running", "completed"]:
-        return "running" if self.count("waiting") else "completed"
+        return "running" if self.waiting else "completed"
 
     def count(self, verdict: str) -> int:
         return sum(each.verdict == verdict for each in self.results)

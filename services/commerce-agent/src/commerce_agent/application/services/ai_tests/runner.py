@@ -1,12 +1,19 @@
 """Plays a shop's unfinished test runs, one test for each claim."""
 
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.application.tasks import ai_tests_task
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.ai_test import AiTest, AiTestRun, Outcome
+from commerce_agent.domain.entities.ai_test import (
+    AiTest,
+    AiTestNotFound,
+    AiTestResult,
+    AiTestRun,
+    Outcome,
+)
 from commerce_agent.domain.entities.tenant import Tenant
 from shared.messaging.port import Claim
 
@@ -19,29 +26,33 @@ class AiTestRunner:
     play: Callable[[Tenant, AiTestRun, AiTest], Awaitable[Outcome]]
 
     async def handle(self, claim: Claim) -> None:
-        tests = {each.id: each for each in await self.service.all(claim.tenant_id)}
         async with self.service.uow(claim.tenant_id) as uow:
             tenant, run = await uow.tenants.get(claim.tenant_id), await uow.ai_tests.find_running()
-        result = next((each for each in run.results if not each.outcome), None) if run else None
-        test = tests.get(result.test_id) if result else None
-        if run and result and test:
-            before = test.baseline
-            is_trial = run.differs_from(tenant.profile, tenant.llm_config_name)
-            if before is None and is_trial and run.fills_baselines:
-                before = await self.play(tenant, AiTestRun(), test)
-            result = replace(result, before=before, outcome=await self.play(tenant, run, test))
+        if run and run.waiting:
+            await self._play(tenant, run, run.waiting[0])
         async with self.service.uow(claim.tenant_id) as uow:
-            if run and result and test:
-                await uow.ai_tests.set_baseline(test.id, before if is_trial else result.outcome)
-                await uow.ai_tests.record(run.id, result)
             if run:
                 await uow.tx.enqueue(ai_tests_task())
             uow.tx.finish_with_commit(claim)
+            await uow.commit()
+
+    async def _play(self, tenant: Tenant, run: AiTestRun, result: AiTestResult) -> None:
+        is_trial = run.differs_from(tenant.profile, tenant.llm_config_name)
+        before, outcome = None, Outcome(verdict="no_verdict", cause=AiTestNotFound.code)
+        with suppress(AiTestNotFound):
+            test = await self.service.get(tenant.id, result.test_id)
+            before = test.baseline
+            if before is None and is_trial and run.fills_baselines:
+                before = await self.play(tenant, AiTestRun(), test)
+            outcome = await self.play(tenant, run, test)
+        async with self.service.uow(tenant.id) as uow:
+            await uow.ai_tests.set_baseline(result.test_id, before if is_trial else outcome)
+            await uow.ai_tests.record(run.id, replace(result, before=before, outcome=outcome))
             await uow.commit()
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """End the waiting tests without a verdict, so that no run stays unfinished."""
         outcome = Outcome(verdict="no_verdict", cause=code)
         while run := await uow.ai_tests.find_running():
-            for result in (each for each in run.results if not each.outcome):
+            for result in run.waiting:
                 await uow.ai_tests.record(run.id, replace(result, outcome=outcome))
