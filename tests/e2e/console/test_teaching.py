@@ -92,7 +92,6 @@ async def test_she_corrects_a_reply_and_sees_what_a_worse_model_breaks(stack, br
         await expect(before).to_contain_text(RIGHT)
         await expect(now).to_contain_text(UNHELPFUL)
         assert await page_problems(page) == []
-        await page.screenshot(path="/tmp/tests-shot.png", full_page=True)
         assert (await shop.call("GET", ""))["llm_config_name"] == f"fake-{llm.port}"
 
         await page.get_by_role("button", name="Discard").tap()

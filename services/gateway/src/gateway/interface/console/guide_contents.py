@@ -56,7 +56,7 @@ def guide_pages() -> dict[str, GuidePage]:
 
 def guide_url(path: str) -> str:
     """Return the address of the guide's page for a console page, or else of its contents."""
-    for name, addresses in TOPICS.items():
+    for name, addresses in reversed(TOPICS.items()):  # ai/tests before ai
         if any(f"{path}/".startswith(f"/console/{each}/") for each in addresses.split()):
             return f"{GUIDE_PATH}/{name}"
     return GUIDE_PATH

@@ -77,8 +77,10 @@ document.addEventListener("live:changed", ({ detail }) => {
     .forEach(refresh);
 });
 
+// A refresh keeps the region's own attributes, so polling that ends is marked on its content.
+const POLLED = "[data-region]:is([data-poll], :has(progress[data-poll]))";
 setInterval(() => {
-  if (!document.hidden) document.querySelectorAll("[data-region][data-poll]").forEach(refresh);
+  if (!document.hidden) document.querySelectorAll(POLLED).forEach(refresh);
 }, 2000);
 
 // Filters live in the address, so that a refresh, a reload and a shared link all keep them.
