@@ -49,7 +49,7 @@ async def test_a_catalogue_is_taken_in_and_given_out(
     given = await http.get(f"{products}/export", headers=key)
     assert given.headers["content-type"] == "text/csv; charset=utf-8"
     assert given.headers["content-disposition"] == 'attachment; filename="products.csv"'
-    assert given.text.splitlines()[1] == "001,Teh Tarik,,,,12000,5,yes,,,,yes,,,,"
+    assert given.text.splitlines()[1].startswith("001,Teh Tarik,,,,12000,5,yes,,,,yes,,,,,20")
 
     workbook = await http.get(f"{products}/export?format=xlsx", headers=key)
     again = await http.post(f"{products}/import", content=workbook.content, headers=key)
@@ -65,7 +65,7 @@ async def test_only_who_may_change_products_gets_costs_and_can_undo(
     await http.post(f"{products}/import", content="nama,modal,jual\nTeh,3100,5000", headers=writer)
 
     assert "3100" in (await http.get(f"{products}/export", headers=writer)).text
-    assert (await http.get(f"{products}/export", headers=reader)).text.endswith("yes,,,\r\n")
+    assert ",axes,exported_at\r\n" in (await http.get(f"{products}/export", headers=reader)).text
     is_problem(await http.post(f"{products}/import/undo", headers=reader), 403, "scope_missing")
     assert (await http.post(f"{products}/import/undo", headers=writer)).json()["deleted"] == 1
     is_problem(await http.post(f"{products}/import/undo", headers=writer), 409, "nothing_to_undo")
@@ -93,7 +93,8 @@ async def test_a_dry_run_names_what_is_not_read_and_the_caller_can_map_it(
     assert (await post(**mapped)).json()["faults"][0]["code"] == "ambiguous_number"
     assert (await post(**mapped, number_format="decimal_point")).json()["created"] == 1
     exported = await http.get(f"{products}/export", headers=key)
-    assert exported.text.splitlines()[1:] == ["MI,Mi Goreng,,,,17000,24,yes,,,,yes,,,,"]
+    [row] = exported.text.splitlines()[1:]
+    assert row.startswith("MI,Mi Goreng,,,,17000,24,yes,,,,yes,,,,,20")
 
     is_problem(await post(column="Di rak"), 422, "bad_import_option")
     is_problem(await post(sheet="Camilan"), 422, "bad_import_option")

@@ -60,6 +60,10 @@ def customers(file, **options):
     return _parse(file, ParseRequest(ListKind.CUSTOMERS, ImportOptions(**options)))
 
 
+def tracking_numbers(file, **options):
+    return _parse(file, ParseRequest(ListKind.TRACKING, ImportOptions(**options)))
+
+
 def a_workbook(change=lambda book: None, **sheets):
     """A workbook with these sheets of rows; ``change`` edits it before it is saved."""
     book = Workbook()

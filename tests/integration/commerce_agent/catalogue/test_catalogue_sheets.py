@@ -1,6 +1,7 @@
 """Lists of products taken in: good rows, bad rows, and the same list again."""
 
 import io
+import re
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
@@ -58,8 +59,10 @@ class Lists:
     async def written(
         self, form: SheetFormat = SheetFormat.CSV, *, with_cost: bool = False
     ) -> bytes:
+        """The export; as CSV without its last column, the time."""
         parts = self.sheets.export_file(self.tenant.id, form, with_cost=with_cost)
-        return b"".join([part async for part in parts])
+        file = b"".join([part async for part in parts])
+        return file if form is SheetFormat.XLSX else re.sub(rb",[^,\r]*\r\n", b"\r\n", file)
 
     async def undo(self) -> tuple[tuple[int, int, int], list[tuple[str, str, str]]]:
         report = await self.sheets.undo_import(self.tenant.id)

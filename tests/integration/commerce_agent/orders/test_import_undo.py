@@ -1,11 +1,13 @@
-"""Undoing an import after customers have ordered what it changed or created."""
+"""Undoing an import, or importing an export, after customers have ordered."""
 
+import csv
 import io
 from dataclasses import replace
 from functools import partial
 
 import pytest
 
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.runner import SheetImport
 from commerce_agent.application.services.stock import ReceivedGoods, StockService
@@ -67,3 +69,40 @@ async def test_an_undo_keeps_what_goods_were_received_for(shop, sheets, test_dat
     assert (await stock(test_database)).items() >= {"TEH": (25, 0), "AR-100": (6, 0)}.items()
     undone = await test_database.fetch("SELECT kind FROM stock_movements WHERE on_hand < 0")
     assert {row["kind"] for row in undone} == {"imported"}
+
+
+@pytest.mark.parametrize(
+    ("is_dated", "count", "left", "warnings"),
+    [
+        (True, "10", 7, ["stock_moved"]),
+        (True, "25", 22, ["stock_moved"]),
+        (False, "10", 7, ["stock_moved"]),
+        (False, "25", 25, ["undated_export"]),
+    ],
+)
+async def test_an_export_that_is_imported_again_keeps_later_sales(
+    shop, sheets, test_database, is_dated, count, left, warnings
+):
+    parts = [part async for part in sheets.export_file(shop.tenant_id, SheetFormat.CSV)]
+    rows = csv.DictReader(io.StringIO(b"".join(parts).decode("utf-8-sig")))
+    [row] = (each for each in rows if each["sku"] == "AR-500")
+    assert row["on_hand"] == "10"
+    row |= {"on_hand": count, "price": str(int(row["price"]) + 1000)}
+    if not is_dated:  # as release 0.3.0 wrote it
+        del row["exported_at"]
+    file = io.StringIO()
+    csv.writer(file).writerows([row, row.values()])
+    sold = await shop.draft(3)
+    await shop.confirm(sold)
+    async with shop.work() as work:
+        await work.stock.consume(await work.orders.get(sold.id))
+        await work.commit()
+
+    first, again = [
+        await sheets.import_file(shop.tenant_id, io.BytesIO(file.getvalue().encode()))
+        for _ in range(2)
+    ]
+
+    assert (first.updated, again.unchanged) == (1, 1)
+    assert [each.code for each in first.warnings] == warnings
+    assert (await stock(test_database))["AR-500"] == (left, 0)

@@ -63,7 +63,8 @@ async def test_a_downloaded_list_imports_into_another_shop_without_loss(
         url, key = f"/v1/crm/tenants/{into.slug}/{kind}", await a_key(gateway_db, into)
         report = (await http.post(f"{url}/import", content=content, headers=key)).json()
         assert report["faults"] == []
-        return sorted((await text_of(http, f"{url}/export", key)).splitlines())
+        rows = rows_of(await text_of(http, f"{url}/export", key))
+        return sorted(list((row | {"exported_at": ""}).values()) for row in rows)
 
     original = await imported(shop, LISTS[kind])
     url, reader = f"/console/{kind}/export?format=", owner | language

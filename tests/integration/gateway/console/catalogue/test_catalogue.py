@@ -88,7 +88,11 @@ async def test_the_list_pages_by_name(http, gateway_db, shop, owner):
 async def test_an_import_is_mapped_previewed_and_applied_once(http, gateway_db, shop, owner):
     owner |= INDONESIAN
     address = await upload(http, "products", "Nama,Cuan\nTeh,5.000\nKopi,mahal\n", owner)
-    assert "Pilih kolom yang berisi nama dan harga" in await finished(http, address, owner)
+    coded = await upload(http, "products", "Kode,Nama,Cuan\nT,Teh,5.000\nK,Kopi,mahal\n", owner)
+    for each in (address, coded):
+        page = await finished(http, each, owner)
+        assert "Pilih kolom yang berisi nama dan harga" in page
+        assert (page.count("5.000 · mahal"), page.count('name="column-1"')) == (1, 1)
 
     await http.post(f"{address}/preview", data={"column-1": "price"}, headers=owner)
     preview = await finished(http, address, owner)
@@ -101,7 +105,7 @@ async def test_an_import_is_mapped_previewed_and_applied_once(http, gateway_db, 
 
     assert "Impor selesai" in await finished(http, address, owner)
     assert [variant["price"] for variant in await variants(gateway_db, shop)] == [5000]
-    [run] = await gateway_db.fetch("SELECT * FROM import_runs WHERE tenant_id = $1", shop.id)
+    [run] = await gateway_db.fetch("SELECT * FROM import_runs WHERE id = $1", address[-36:])
     assert (run["attempt"], run["file"]) == (3, None)
     assert "3,cuan," in (await http.get(f"{address}/errors", headers=owner)).text
 

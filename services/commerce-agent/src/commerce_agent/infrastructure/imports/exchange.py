@@ -12,6 +12,7 @@ from typing import Final
 import orjson
 
 from commerce_agent.application.ports.imports.sheets import SheetRow, UnreadableFile
+from commerce_agent.application.services.imports.fields import PRODUCT_FIELDS
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.options import (
     BadImportOption,
@@ -37,7 +38,7 @@ OUT_OF_MEMORY: Final = 3
 _REQUEST: Final = "request.json"
 _ROWS: Final = "rows.jsonl"
 _RESULT: Final = "result.json"
-_NUMBERS: Final = ("price", "cost", "on_hand", "weight_grams", "lead_days", "min_quantity")
+_NUMBERS: Final = frozenset(each.name for each in PRODUCT_FIELDS if each.is_number)
 _ERRORS: Final = {kind.code: kind for kind in (UnreadableFile, MissingColumn, BadImportOption)}
 
 

@@ -1,18 +1,20 @@
 """An import's columns, errors and warnings in a shop owner's words."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Final
+from typing import Any, Final
 
 from commerce_agent.application.ports.imports.import_store import ImportFailure, ImportRun
+from commerce_agent.application.services.imports.columns import JOINED
 from commerce_agent.application.services.imports.layouts import GENERIC
 from commerce_agent.application.services.imports.options import IGNORE, ListKind
 from commerce_agent.application.services.imports.report import FileWarning, RowError
 from commerce_agent.domain.services.imports.cells import read_json_object
 from commerce_agent.domain.services.imports.changes import SkipReason
 from commerce_agent.domain.value_objects.tenants.locale import minor_digits
+from gateway.interface.console.forms import FieldError
 from gateway.interface.formatting.values import money
 from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import N_, _
@@ -44,11 +46,14 @@ _FIELDS: Final = {
     "language": N_("Language"),
     "note": N_("Note"),
     "opted_out": N_("Opted out"),
+    "number": N_("Order number"),
+    "tracking": N_("Tracking number"),
+    "courier": N_("Courier"),
     IGNORE: N_("Do not import"),
 }
 _WARNINGS: Final = {
     "rows_skipped": N_("Headings, notes and totals were skipped."),
-    "sku_generated": N_("Products without a code get one made from their name."),
+    "sku_generated": N_("Products without a code of their own get one made from their name."),
     "name_changed": N_("An existing product gets another name."),
     "description_shortened": N_("Descriptions that were too long were shortened."),
     "pictures_not_imported": N_("Photos are not imported. Add them on each product's page."),
@@ -71,6 +76,8 @@ _WARNINGS: Final = {
         "The file does not count the stock of some products, so they never sell out."
     ),
     "stock_not_imported": N_("Stock figures of made-to-order products were left out."),
+    "stock_moved": N_("Sales and stock changes since this export are kept, so stock will differ."),
+    "undated_export": N_("This export has no date. Check its stock against your recent sales."),
     "negative_stock": N_("Negative stock was read as 0."),
     "weight_not_imported": N_("Some weights were not imported. Write them as 250 g or 1.5 kg."),
     "phones_not_imported": N_("Only one phone number of each contact is imported."),
@@ -79,9 +86,10 @@ _WARNINGS: Final = {
     "no_rows": N_("The file has no rows below its column names."),
     "encoding_guessed": N_("Check that letters with accents were read correctly."),
 }
-_NEEDED_COLUMNS: Final = {
+NEEDED_COLUMNS: Final = {
     ListKind.PRODUCTS: N_("Choose the columns that hold the name and the price."),
     ListKind.CUSTOMERS: N_("Choose the column that holds the phone number."),
+    ListKind.TRACKING: N_("Choose the columns that hold the order number and the tracking number."),
 }
 _SKIP_REASONS: Final = {
     SkipReason.EDITED: N_("Edited after the import, so it was kept."),
@@ -103,6 +111,7 @@ class FileColumn:
 
     name: str
     field: str
+    first_cells: Sequence[str] = ()
 
     @property
     def key(self) -> str:
@@ -114,15 +123,40 @@ class FileColumn:
 def columns_of(run: ImportRun) -> list[FileColumn]:
     """List the columns that the last pass found, even if it could not use them."""
     if run.failure is not None:
-        recognised = run.failure.data.get("recognised", {})
-        names = run.failure.data.get("found", ())
-        return [FileColumn(name, recognised.get(name, IGNORE)) for name in names]
+        return unclear_columns(run.failure.data)
     if run.report is None:
         return []
-    return [
-        *(FileColumn(each.column, each.field) for each in run.report.columns_read),
-        *(FileColumn(each.name, IGNORE) for each in run.report.columns_not_read),
-    ]
+    fields = [(each.column, each.field) for each in run.report.columns_read]
+    fields += [(each.name, IGNORE) for each in run.report.columns_not_read]
+    return [FileColumn(name, field, run.report.first_cells.get(name, ())) for name, field in fields]
+
+
+def unclear_columns(error: Mapping[str, Any]) -> list[FileColumn]:
+    """List the columns in the data of a `MissingColumn`."""
+    fields, cells = error.get("recognised", {}), error.get("first_cells", {})
+    names = error.get("found", ())
+    return [FileColumn(name, fields.get(name, IGNORE), cells.get(name, ())) for name in names]
+
+
+def lacks_column(run: ImportRun) -> bool:
+    """Check whether rows are left out for a field that no column is read as."""
+    faults = run.report.faults if run.report else ()
+    missing = {each.column for each in faults if each.code == "missing_cell"}
+    return bool(missing - {each.field for each in columns_of(run)})
+
+
+def chosen_mapping(
+    columns: Sequence[FileColumn], form: Mapping[str, object], earlier: Mapping[str, str]
+) -> dict[str, str]:
+    """Read the fields of ``imports/_columns.html`` as a column mapping. Raises `FieldError`."""
+    mapping: dict[str, str] = {}
+    for number, column in enumerate(columns):
+        chosen = str(form.get(f"column-{number}", column.field))
+        if chosen != column.field or column.key in earlier:
+            if chosen not in (IGNORE, *JOINED) and chosen in mapping.values():
+                raise FieldError(f"column-{number}", _("Another column is already used for this."))
+            mapping[column.key] = chosen
+    return mapping
 
 
 def choices_for(kind: ListKind, column: FileColumn) -> list[tuple[str, str]]:
@@ -165,7 +199,7 @@ def error_text(error: RowError | ImportFailure) -> str:
 
 def failure_text(kind: ListKind, failure: ImportFailure) -> str:
     if failure.code == "missing_column":
-        return _(_NEEDED_COLUMNS[kind])
+        return _(NEEDED_COLUMNS[kind])
     if failure.code == "import_interrupted":
         return _("The import was interrupted. Try again: no row will be added twice.")
     return error_text(failure)

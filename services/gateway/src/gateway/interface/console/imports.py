@@ -11,8 +11,7 @@ from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.application.ports.imports.import_store import ImportNotFound, ImportRun
 from commerce_agent.application.ports.imports.sheets import SheetFormat, Value
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
-from commerce_agent.application.services.imports.columns import JOINED
-from commerce_agent.application.services.imports.options import IGNORE, ImportOptions, ListKind
+from commerce_agent.application.services.imports.options import ImportOptions, ListKind
 from commerce_agent.application.services.imports.wizard import ImportWizard
 from commerce_agent.domain.services.imports.number_format import NumberFormat
 from gateway.crm.dependencies import Service
@@ -112,15 +111,9 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
         fields = await view.request.form()
         options = ImportOptions(sheet=form.sheet, number_format=form.number_format)
         if run.report is None or form.sheet in (None, run.report.sheet):
-            columns: dict[str, str] = {}
-            for number, column in enumerate(import_texts.columns_of(run)):
-                chosen = str(fields.get(f"column-{number}", column.field))
-                if chosen != column.field or column.key in run.options.columns:
-                    if chosen not in (IGNORE, *JOINED) and chosen in columns.values():
-                        message = _("Another column is already used for this.")
-                        raise FieldError(f"column-{number}", message)
-                    columns[column.key] = chosen
-            options = replace(options, columns=columns)
+            columns = import_texts.columns_of(run)
+            mapping = import_texts.chosen_mapping(columns, fields, run.options.columns)
+            options = replace(options, columns=mapping)
         await wizard.preview(run, options)
         return done(reload=True)
 

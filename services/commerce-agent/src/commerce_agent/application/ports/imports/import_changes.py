@@ -7,6 +7,7 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.domain.services.imports.changes import ProductChange
+from commerce_agent.domain.services.imports.exported_stock import StockMove
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 
 
@@ -35,6 +36,10 @@ class ImportChanges(Protocol):
 
     async def counted_since(self, import_id: UUID, ids: Sequence[ProductId]) -> set[VariantId]:
         """Return these products' variants whose stock somebody has set since the import."""
+        ...
+
+    async def stock_moves(self, ids: Sequence[VariantId]) -> dict[VariantId, list[StockMove]]:
+        """Return the changes to these variants' counts, newest first."""
         ...
 
     async def take(self, import_id: UUID, ids: Sequence[ProductId]) -> Sequence[ProductChange]:

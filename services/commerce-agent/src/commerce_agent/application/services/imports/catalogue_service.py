@@ -1,22 +1,21 @@
 """Import and export of the catalogue as a spreadsheet."""
 
-from collections.abc import AsyncIterator, Callable, Iterator, Sequence
+from collections.abc import AsyncIterator, Callable, Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import BinaryIO
 from uuid import UUID
-
-import orjson
 
 from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.application.ports.imports.sheets import (
     RowBatches,
     SheetFiles,
     SheetFormat,
-    Value,
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.services.imports.catalogue_writer import COLUMNS, CatalogueWriter
+from commerce_agent.application.services.imports.catalogue_writer import CatalogueWriter
+from commerce_agent.application.services.imports.fields import PRODUCT_FIELDS, Field
 from commerce_agent.application.services.imports.options import (
     ImportOptions,
     ListKind,
@@ -25,8 +24,6 @@ from commerce_agent.application.services.imports.options import (
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
 from commerce_agent.application.services.imports.undo import NothingToUndo, UndoReport, undo_batch
-from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.services.text.money_format import in_major_units
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId, new_id
 
@@ -61,10 +58,14 @@ class CatalogueSheets:
         request = ParseRequest(ListKind.PRODUCTS, options or ImportOptions(), currency)
         at, warnings, key = self.now(), Warnings(), import_id or new_id()
         async with self.files.parse(file, request) as sheet:
+            # Exports up to release 0.3.0 have no time, and are known by their other columns.
+            found = set(sheet.columns)
+            is_export = "exported_at" in found or found >= {"sku", "on_sale", "attributes"}
+            writer = partial(CatalogueWriter, warnings=warnings, import_id=key, is_export=is_export)
             report = await self.imports.run(
                 tenant_id,
                 sheet,
-                lambda: CatalogueWriter(tenant_id, currency, at, warnings=warnings, import_id=key),
+                lambda: writer(tenant_id, currency, at),
                 dry_run=dry_run,
                 all_or_nothing=all_or_nothing,
                 show=show,
@@ -107,41 +108,23 @@ class CatalogueSheets:
         self, tenant_id: TenantId, form: SheetFormat, *, with_cost: bool = False
     ) -> AsyncIterator[bytes]:
         """Export the whole catalogue in a form that `import_file` can import."""
-        names = [name for name in COLUMNS.names if with_cost or name != "cost"]
-        return self.files.write(form, names, self._pages(tenant_id, names))
+        fields = [each for each in PRODUCT_FIELDS if with_cost or each.name != "cost"]
+        names = [each.name for each in fields]
+        return self.files.write(form, names, self._pages(tenant_id, fields))
 
-    async def _pages(self, tenant_id: TenantId, names: Sequence[str]) -> RowBatches:
+    async def _pages(self, tenant_id: TenantId, fields: Sequence[Field]) -> RowBatches:
         cursor = None
         while True:
             page = await self.products.list(tenant_id, limit=MAX_PAGE_SIZE, cursor=cursor)
             ids = [each.id for each in page.data]
             async with self.imports.uow(tenant_id) as uow:  # the list's rows have no costs
                 found = {each.id: each for each in await uow.products.find_many(ids, lock=False)}
-            rows = (row for each in ids if each in found for row in _rows(found[each]))
-            yield [[row[name] for name in names] for row in rows]
+                now = (await uow.now()).isoformat()
+            yield [
+                [each.export(product, variant) if each.export else now for each in fields]
+                for product in filter(None, map(found.get, ids))
+                for variant in product.variants
+            ]
             cursor = page.next_cursor
             if cursor is None:
                 return
-
-
-def _rows(product: Product) -> Iterator[dict[str, Value]]:
-    axes = {axis.name: axis.values for axis in product.axes}
-    for position, variant in enumerate(product.variants):
-        yield {
-            "sku": variant.sku,
-            "name": product.name,
-            "variant": variant.name,
-            "category": product.category,
-            "description": product.description,
-            "price": in_major_units(variant.price),
-            "on_hand": variant.on_hand if variant.track_stock else "",
-            "on_sale": product.active and variant.active,
-            "images": " ".join(product.images),
-            "attributes": orjson.dumps(variant.attributes).decode() if variant.attributes else "",
-            "weight_grams": variant.weight_grams or "",
-            "track_stock": variant.track_stock,
-            "lead_days": product.lead_days or "",
-            "min_quantity": product.min_quantity if product.min_quantity > 1 else "",
-            "axes": orjson.dumps(axes).decode() if axes and position == 0 else "",
-            "cost": "" if variant.cost is None else in_major_units(variant.cost),
-        }

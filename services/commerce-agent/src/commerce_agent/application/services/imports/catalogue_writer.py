@@ -8,12 +8,8 @@ from typing import Any, Final
 from uuid import UUID
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
-from commerce_agent.application.services.imports.field_names import (
-    Columns,
-    MissingCell,
-    Readers,
-    cell_text,
-)
+from commerce_agent.application.services.imports.field_names import Columns, MissingCell
+from commerce_agent.application.services.imports.fields import PRODUCT_FIELDS
 from commerce_agent.application.services.imports.layouts import PRODUCTS
 from commerce_agent.application.services.imports.product_index import (
     ProductIndex,
@@ -30,34 +26,17 @@ from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDra
 from commerce_agent.domain.entities.product import Product, ProductDraft
 from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
 from commerce_agent.domain.services.imports.axes import merge_axes, spell_as_axes
-from commerce_agent.domain.services.imports.cells import (
-    BadCell,
-    Cell,
-    read_boolean,
-    read_code,
-    read_count,
-    read_json_object,
-    read_money,
-    read_text,
-)
 from commerce_agent.domain.services.imports.changes import ProductChange, snapshot
+from commerce_agent.domain.services.imports.exported_stock import moves_since, stock_after
 from commerce_agent.domain.value_objects.catalogue.axes import validate_axes
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.ids import ProductId
-from commerce_agent.domain.value_objects.text import tidy_line
-from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, DomainError
 from shared.kernel.ids import TenantId, new_id
 from shared.media.shop import may_choose
 
-COLUMNS: Final = Columns.of(
-    PRODUCTS, "sku", "name", "variant", "category", "description", "price", "on_hand", "on_sale",
-    "images", "attributes", "weight_grams", "track_stock", "lead_days", "min_quantity", "axes",
-    "cost",
-)  # fmt: skip
-_PRODUCT_FIELDS: Final = frozenset(
-    {"name", "category", "description", "images", "lead_days", "min_quantity"}
-)
+COLUMNS: Final = Columns.of(PRODUCTS, *(each.name for each in PRODUCT_FIELDS))
+_PRODUCT_FIELDS: Final = frozenset(each.name for each in PRODUCT_FIELDS if each.of_product)
 _PRICE_WARNINGS: Final = {
     PriceWarning.ZERO: "zero_price",
     PriceWarning.TINY: "low_price",
@@ -70,6 +49,8 @@ _WARNINGS: Final = {
     "no_stock": "new products have no stock, so customers are told that they are sold out",
     "stock_not_tracked": "the file says that this stock is not counted, so it never sells out",
     "stock_not_imported": "a variant that is made to order has no count, so its stock was not read",
+    "stock_moved": "the stock has moved since this export, and those sales and changes are kept",
+    "undated_export": "this export does not say when it was made, so the stock is set as written",
 }
 
 
@@ -92,6 +73,8 @@ class CatalogueWriter:
     at: datetime
     warnings: Warnings = field(default_factory=Warnings, kw_only=True)
     import_id: UUID = field(default_factory=new_id, kw_only=True)
+    is_export: bool = field(default=False, kw_only=True)
+    """The file is our own export, whose counts may be older than the last sale."""
     _seen: dict[str, int] = field(default_factory=dict)
     """The number of the first row that had each SKU."""
     _speakers: dict[ProductId, int] = field(default_factory=dict)
@@ -100,7 +83,7 @@ class CatalogueWriter:
     async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> RowOutcomes:
         outcomes: dict[int, RowOutcome | Sequence[RowError]] = {}
         parsed_rows: dict[int, dict[str, Any]] = {}
-        readers = self._readers()
+        readers = {each.name: each.reader(self.currency) for each in PRODUCT_FIELDS}
         for row in rows:
             parsed = COLUMNS.read(row, readers)
             if isinstance(parsed, dict):
@@ -117,6 +100,8 @@ class CatalogueWriter:
                 lock=lock,
             )
         )
+        if self.is_export:
+            await self._keep_later_sales(uow, index, parsed_rows)
         before = {each.id: snapshot(each) for each in index.products()} if lock else {}
         for number, values in parsed_rows.items():
             try:
@@ -129,25 +114,27 @@ class CatalogueWriter:
             await uow.import_changes.add(self.import_id, [each for each in changes if each.after])
         return outcomes
 
-    def _readers(self) -> Readers:
-        return {
-            "sku": read_code,
-            "name": lambda cell: tidy_line(cell_text(cell), longest=limits.RAW_TEXT),
-            "variant": cell_text,
-            "category": cell_text,
-            "description": cell_text,
-            "price": lambda cell: read_money(cell, self.currency),
-            "on_hand": read_count,
-            "on_sale": read_boolean,
-            "images": lambda cell: tuple(read_text(cell).split()),
-            "attributes": _attributes,
-            "weight_grams": read_count,
-            "track_stock": read_boolean,
-            "lead_days": read_count,
-            "min_quantity": read_count,
-            "axes": _axes,
-            "cost": lambda cell: read_money(cell, self.currency),
-        }
+    async def _keep_later_sales(
+        self, uow: UnitOfWork, index: ProductIndex, rows: Mapping[int, dict[str, Any]]
+    ) -> None:
+        """Bring the counts of an export's rows up to date."""
+        differing = {}
+        for number, values in rows.items():
+            if "on_hand" in values and (product := index.by_sku.get(values.get("sku", ""))):
+                variant = _variant_of(product, values["sku"])
+                if variant.track_stock and variant.on_hand != values["on_hand"]:
+                    differing[number] = variant
+        ledgers = await uow.import_changes.stock_moves([each.id for each in differing.values()])
+        for number, variant in differing.items():
+            values, ledger = rows[number], ledgers.get(variant.id, [])
+            count = values["on_hand"]
+            moves = moves_since(ledger, values.get("exported_at"), count, variant.on_hand)
+            if moves is not None:
+                values["on_hand"] = stock_after(moves, count, variant.on_hand)
+            if values["on_hand"] != count:
+                self.warnings.add("stock_moved", _WARNINGS["stock_moved"], number)
+            elif moves is None and any(each.units < 0 for each in ledger):
+                self.warnings.add("undated_export", _WARNINGS["undated_export"], number)
 
     def _apply_row(
         self, uow: UnitOfWork, index: ProductIndex, number: int, values: Mapping[str, Any]
@@ -347,17 +334,3 @@ def _state(product: Product) -> tuple[object, ...]:
     described = (product.name, product.category, product.description, product.images)
     terms = (product.axes, product.lead_days, product.min_quantity)
     return (*described, *terms, product.active, product.variants)
-
-
-def _attributes(cell: Cell) -> dict[str, str]:
-    return read_json_object(cell) or {}
-
-
-def _axes(cell: Cell) -> dict[str, list[str]]:
-    parsed = read_json_object(cell)
-    if parsed is None or not all(
-        isinstance(values, list) and all(isinstance(each, str) for each in values)
-        for values in parsed.values()
-    ):
-        raise BadCell('axes must be a JSON object like {"Size": ["M", "L"]}')
-    return parsed

@@ -42,6 +42,10 @@ _CHANGES_MEANING: Final = re.compile(
     re.IGNORECASE,
 )
 """In brackets after "price" or "stock": another figure, scale or currency than the one wanted."""
+_ABBREVIATIONS: Final = {
+    "^kd": "kode", "^nm": "nama", "brg": "barang", "hrg": "harga", "jmlh?": "jumlah",
+    "stk": "stok", "jl$": "jual", "prod$|prdk?$": "produk", "^ktg": "kategori",
+}  # fmt: skip
 _EXPLICIT: Final = -1
 
 
@@ -159,6 +163,8 @@ def _detect(column: Column, layout: Layout, request: ParseRequest) -> Column:
     short = bare_number(_BRACKETS.sub(" ", title).replace("_", " "), request.currency)
     short = re.sub(r"[ /]+(?:pcs|unit)$", "", short, flags=re.IGNORECASE)
     bare = _SUFFIX.sub("", short) if request.kind is ListKind.PRODUCTS else short
+    for abbreviation, word in _ABBREVIATIONS.items():
+        bare = re.sub(abbreviation, word, _key(bare))
     for cuts, key in enumerate(map(_key, (title, short, bare))):
         found = aliases.get(key) or next(
             (

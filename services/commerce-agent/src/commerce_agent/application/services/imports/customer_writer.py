@@ -7,23 +7,19 @@ from typing import Any, Final
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.catalogue_writer import RepeatedRow
-from commerce_agent.application.services.imports.field_names import (
-    Columns,
-    MissingCell,
-    Readers,
-    cell_text,
-)
+from commerce_agent.application.services.imports.field_names import Columns, MissingCell
+from commerce_agent.application.services.imports.fields import CUSTOMER_FIELDS
 from commerce_agent.application.services.imports.layouts import CUSTOMERS
 from commerce_agent.application.services.imports.report import RowError
 from commerce_agent.application.services.imports.runner import RowOutcome, RowOutcomes
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
-from commerce_agent.domain.services.imports.cells import Cell, read_boolean, read_code, read_text
-from commerce_agent.domain.value_objects.customers.phone import Phone, parse_phone
+from commerce_agent.domain.value_objects.customers.phone import Phone
 from shared.kernel.errors import Detail, DomainError
 from shared.kernel.ids import TenantId
 
-COLUMNS: Final = Columns.of(CUSTOMERS, "phone", "name", "address", "language", "note", "opted_out")
+_READERS: Final = {each.name: each.reader() for each in CUSTOMER_FIELDS}
+COLUMNS: Final = Columns.of(CUSTOMERS, *_READERS)
 _PROFILE_FIELDS: Final = ("name", "address", "language", "note")
 
 
@@ -86,17 +82,3 @@ class CustomerWriter:
             return False
         customer.opt_out(at=self.at)
         return True
-
-
-def _phone(cell: Cell) -> Phone:
-    return parse_phone(read_code(cell))
-
-
-_READERS: Final[Readers] = {
-    "phone": _phone,
-    "name": cell_text,
-    "address": cell_text,
-    "language": lambda cell: read_text(cell).lower(),
-    "note": cell_text,
-    "opted_out": read_boolean,
-}

@@ -4,22 +4,18 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Self, TypeAlias
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
+from commerce_agent.application.services.imports.fields import cell_text
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.layouts import Layout, split_aliases
 from commerce_agent.application.services.imports.report import RowError
 from commerce_agent.application.services.imports.rows import MissingCell
-from commerce_agent.domain.services.imports.cells import Cell, read_text
+from commerce_agent.domain.services.imports.cells import Cell
 from shared.kernel.errors import Detail, DomainError
 
 __all__ = ["Columns", "MissingCell", "MissingColumn", "Readers", "cell_text"]
 
 Readers: TypeAlias = Mapping[str, Callable[[Cell], Any]]
 """A cell parser for each field."""
-
-
-def cell_text(cell: Cell) -> str:
-    """Read a cell as text. Failed formulas were rejected earlier, so "#N/A" here is literal."""
-    return cell if isinstance(cell, str) else read_text(cell)
 
 
 class Columns:

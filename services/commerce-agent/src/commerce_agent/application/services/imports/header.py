@@ -1,7 +1,8 @@
 """Find the header of a table below titles, empty rows and export details."""
 
+import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import islice, zip_longest
 from typing import Final
 
@@ -40,6 +41,9 @@ _ADVICE: Final = {
     ),
 }
 _MAX_NAMES_SHOWN: Final = 30
+_ROWS_SHOWN: Final = 3
+_VALUE: Final = re.compile(r"(?:Rp\.? ?|[A-Z+]*)\d[\d., -]{3,}[A-Z]*")
+"""Matches a price, a phone number or a tracking number, which is no column's name."""
 
 
 class MissingColumn(Invalid):
@@ -55,11 +59,17 @@ class Header:
 
     row: int
     last_row: int
-    """Differs from ``row`` for a header of two rows."""
+    """Differs from ``row`` for a header of two rows, and if the row is already data."""
     layout: Layout
     columns: Sequence[Column]
     is_complete: bool
     """It has the required fields and every column of the caller's mapping."""
+    first_rows: Sequence[Record] = ()
+
+    def first_cells(self, columns: Sequence[Column]) -> dict[str, list[str]]:
+        """Return the cells below each column's name, by which a person can tell what it holds."""
+        rows = [dict(enumerate(record.cells[:MAX_COLUMNS])) for record in self.first_rows]
+        return {c.name: [_shown(row.get(c.index))[:40] for row in rows] for c in columns}
 
     @property
     def fields(self) -> set[str]:
@@ -74,6 +84,8 @@ def find_header(table: Table, request: ParseRequest) -> Header | None:
         header = _header(record.number, record.number, _titles(record), request)
         if below and (joined := _join(header, below)):
             header = _header(record.number, below.number, joined, request)
+        below_it = (each for each in records if each.number > header.last_row)
+        header = replace(header, first_rows=list(islice(below_it, _ROWS_SHOWN)))
         # one known word alone may be a label in a letterhead, such as "Telepon"
         if header.is_complete and len(header.fields) > 1:
             return header
@@ -96,7 +108,9 @@ def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[s
             )
         )
     field, needed = _ADVICE[request.kind]
-    if field in header.fields:
+    if request.kind is ListKind.PRODUCTS and "name" in header.fields:
+        field = "price"
+    elif field in header.fields:
         field = min(_REQUIRED[request.kind][0] - header.fields, default=field)
     return MissingColumn(
         Detail(
@@ -109,6 +123,7 @@ def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[s
         column=field,
         found=found[:_MAX_NAMES_SHOWN],
         recognised={c.title: c.field for c in header.columns[:_MAX_NAMES_SHOWN] if c.field},
+        first_cells=header.first_cells(header.columns[:_MAX_NAMES_SHOWN]),
     )
 
 
@@ -117,6 +132,9 @@ def _header(row: int, last_row: int, titles: Sequence[str], request: ParseReques
     columns = match_columns(titles, layout, request)
     fields = {column.field for column in columns if column.title}
     has_required = any(fields >= required for required in _REQUIRED[request.kind])
+    figures = (c for c in columns if c.is_mapped and c.field in ("price", "phone", "tracking"))
+    if any(_VALUE.fullmatch(column.title) for column in figures):
+        last_row = row - 1
     return Header(row, last_row, layout, columns, has_required and not _unmatched(columns, request))
 
 
@@ -134,7 +152,11 @@ def _titles(record: Record) -> list[str]:
                 limit=f"{MAX_COLUMNS:,}",
             )
         )
-    return [tidy_line(str(cell or "")[:200]) for cell in record.cells[:MAX_COLUMNS]]
+    return [_shown(cell or None) for cell in record.cells[:MAX_COLUMNS]]
+
+
+def _shown(cell: object) -> str:
+    return "" if cell is None else tidy_line(str(cell)[:200])
 
 
 def _join(header: Header, below: Record) -> list[str] | None:

@@ -2,12 +2,14 @@
 
 Aliases are separated by commas, best first. Case, spaces and punctuation do not count, and a
 trailing ``*`` matches any ending. A program's layout falls back on the generic aliases.
+Those of exported columns are in `fields`; the columns here only help to fill them.
 """
 
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final
 
+from commerce_agent.application.services.imports.fields import CUSTOMER_FIELDS, PRODUCT_FIELDS
 from commerce_agent.application.services.imports.options import ListKind
 
 AXIS: Final = "axis"
@@ -29,6 +31,8 @@ class Layout:
     """Descriptions are HTML."""
     numeric_handles: bool = False
     """A row at the top with neither a numeric handle nor a price is part of the template."""
+    example: str = ""
+    """A pattern for the category of the template's example row."""
 
 
 def _options(name: str, value: str, count: int = 3) -> dict[str, str]:
@@ -43,15 +47,7 @@ PRODUCTS: Final = Layout(
     "generic",
     (),
     {
-        "sku": "sku, kode sku, sku code, nomor sku, no sku, seller sku, sku penjual, kode, "
-        "kode barang, kode produk, kode item, kode menu, kode brg, kd barang, kd brg, code, "
-        "item code, product code, item sku, product sku, sku produk, item number, item no, plu, "
-        "sku name, nama sku, sku satuan, sku varian, sku barang",
-        "name": "nama produk, nama barang, product name, item name, nama item, nama menu, "
-        "nama brg, menu name, name, nama, product, produk, barang, item, menu, product title, "
-        "title, nama makanan, nama minuman",
-        "variant": "variant, varian, variant name, nama varian, nama variasi, variasi, "
-        "variation name, variation, variant names, variants, variation value, nilai variasi",
+        **{each.name: each.headers for each in PRODUCT_FIELDS},
         AXIS: "ukuran, size, warna, color, colour, rasa, flavor, flavour, motif, shade, tipe hp, "
         "model hp, phone model, varian warna, varian ukuran, varian rasa, variasi warna, "
         "variasi ukuran, pilihan warna, pilihan ukuran",
@@ -62,43 +58,13 @@ PRODUCTS: Final = Layout(
             "varian untuk variasi {}, nilai varian {}, nilai variasi {}, nilai opsi {}, varian {}, "
             "variasi {}, variant {}, variation {}, opsi {}, option {}",
         ),
-        "category": "category, kategori, kategori produk, kategori barang, nama kategori, "
-        "kategori menu, product category, category name, categories, jenis barang, kelompok",
-        "description": "description, deskripsi, deskripsi produk, deskripsi barang, "
-        "product description, item description, keterangan, ket",
-        "price": "harga jual, harga jual satuan, selling price, sell price, jual, price, harga, "
-        "unit price, harga satuan, harga produk, harga barang, harga menu, harga eceran, "
-        "harga ecer, retail price, regular price, harga normal, product price, item price, "
-        "harga per pcs, harga per unit, harga per porsi, hrg jual, hrg, sales price, sale price, "
-        "harga ritel",
         OTHER_PRICE: "harga online, harga jual online, online price, harga toko, harga jual toko, "
         "harga offline, harga jual offline, offline price, store price, pos sell price, "
         "pos price, harga pos, harga jual pos, harga kasir",
-        "cost": "cost, harga modal, modal, hpp, harga pokok, harga pokok penjualan, harga beli, "
-        "harga beli satuan, harga modal satuan, hrg beli, hrg modal, beli, cost price, unit cost, "
-        "cost per item, cost amount, default unit cost, buy price, buying price, purchase price",
-        "on_hand": "on hand, stok akhir, sisa stok, stok sisa, stok saat ini, stok tersedia, "
-        "current stock, stock, stok, jumlah stok, jml stok, stok barang, stok produk, total stok, "
-        "stock quantity, stock qty, qty stok, stock on hand, quantity on hand, in stock, "
-        "inventory, persediaan, qty, quantity, kuantitas, jumlah barang, jumlah, jml, sisa, "
-        "stok awal",
-        "on_sale": "on sale, active, aktif, dijual, is active, status aktif, available for sale",
         "status": "status, status produk, status barang, product status, published, tampil, "
         "tampilkan, ditampilkan, tampilkan di menu, tampil di menu, tampilkan produk, visible, "
         "enabled, ketersediaan",
-        "track_stock": "track stock, track inventory, lacak stok, pantau stok, kelola stok, "
-        "monitor stok, monitor persediaan, hitung stok, manage stock",
         "made_to_order": "made to order, dibuat sesuai pesanan, pre order",
-        "lead_days": "lead days, lead time, lama pembuatan, waktu pembuatan, lama pre order, "
-        "waktu pre order",
-        "min_quantity": "min quantity, minimum quantity, minimum order, min order, minimal order, "
-        "minimum pemesanan, minimal pemesanan, minimum pembelian, minimal pembelian",
-        "axes": "axes, susunan varian",
-        "images": "images, image, gambar, foto, gambar produk, foto produk, image url, "
-        "url gambar, link gambar, link foto, photo, picture",
-        "attributes": "attributes, atribut",
-        "weight_grams": "weight grams, berat gram, berat gr, berat kg, weight kg, berat, weight, "
-        "berat produk, berat barang, shipping weight",
     },
 )
 
@@ -160,7 +126,7 @@ SHOPEE: Final = Layout(
         "variant": "et_title_variation_name",
         "description": "et_title_product_description, ps_product_description*",
         **_options("et_title_variation_{}*", "et_title_option_for_variation_{}*", count=2),
-        "price": "et_title_variation_price, ps_price*",
+        "price": "et_title_variation_price, ps_price*, harga awal, original price",
         "on_hand": "et_title_variation_stock*, ps_stock*",
         "weight_grams": "et_title_product_weight, ps_weight*",
     },
@@ -169,12 +135,15 @@ SHOPEE: Final = Layout(
 
 TIKTOK: Final = Layout(
     "tiktok",
-    ("product_id, sku_id", "id produk, id sku"),
+    ("product_id, sku_id", "id produk, id sku", "property_value_1", "product_name, parcel_weight"),
     {
         "handle": "product_id, id produk",
         "on_hand": "quantity, kuantitas, warehouse_quantity*",
+        **_options("property_name_{}", "property_value_{}"),
+        "weight_grams": "parcel_weight",
     },
     numeric_handles=True,
+    example=r"^0+\d/|\b(?:example|contoh)\b",
 )
 
 TOKOPEDIA: Final = Layout("tokopedia", ("nama produk, sku name", "error message, nama produk"), {})
@@ -183,7 +152,11 @@ OLSERA: Final = Layout(
     "olsera", ("variant_names, sell_price", "sell_price, pos_sell_price"), {}, decimal_sign="."
 )
 
-KASIR_PINTAR: Final = Layout("kasir_pintar", ("kode_barang_edit", "nama_barang_edit"), {})
+KASIR_PINTAR: Final = Layout(
+    "kasir_pintar",
+    ("kode_barang_edit", "nama_barang_edit", "barang_jasa"),
+    {"made_to_order": "barang_jasa", "archived": "show_toko"},
+)
 
 LOYVERSE: Final = Layout(
     "loyverse",
@@ -238,26 +211,10 @@ CUSTOMERS: Final = Layout(
     "generic",
     (),
     {
-        "phone": "phone, whatsapp, wa, no wa, nomor wa, nomer wa, no whatsapp, nomor whatsapp, "
-        "whatsapp number, wa number, no hp, nomor hp, nomer hp, hp, no hp/wa, no wa/hp, hp/wa, "
-        "wa/hp, nomor hp/wa, no telp/hp, no hp/telp, telp/hp, no telp/wa, handphone, "
-        "no handphone, nomor handphone, ponsel, no ponsel, nomor ponsel, mobile, mobile phone, "
-        "mobile number, mobile no, cell, cell phone, phone number, phone no, customer phone, "
-        "telepon, no telepon, nomor telepon, telp, no telp, nomor telp, tlp, no tlp, telpon, "
-        "no telpon, nomor telpon, telephone, tel, contact number, nomor kontak, no kontak, "
-        "primary phone, default address phone, home phone, business phone, kontak, "
-        "number",
-        "name": "name, nama, nama pelanggan, nama lengkap, full name, customer name, "
-        "nama customer, nama pembeli, nama konsumen, nama kontak, contact name, display name, "
-        "customer, pelanggan, nama penerima",
+        **{each.name: each.headers for each in CUSTOMER_FIELDS},
         "first_name": "first name, given name, nama depan",
         "middle_name": "middle name, additional name, nama tengah",
         "last_name": "last name, family name, surname, nama belakang",
-        "address": "address, alamat, alamat pengiriman, alamat lengkap, alamat kirim, "
-        "alamat pelanggan, alamat rumah, shipping address, delivery address, full address",
-        "language": "language, bahasa",
-        "note": "note, catatan, notes, keterangan",
-        "opted_out": "opted out, unsubscribed, berhenti berlangganan",
     },
 )
 
@@ -281,10 +238,15 @@ TRACKING: Final = Layout(
     {
         "number": "order number, order no, order id, nomor pesanan, no pesanan, id pesanan, "
         "kode pesanan, nomor order, no order, order, pesanan, number, invoice, no invoice, "
-        "reference, reference id, no referensi, nomor referensi",
+        "reference, reference id, no referensi, nomor referensi, reference no, no ref, order sn",
         "tracking": "tracking, tracking number, tracking no, resi, no resi, nomor resi, "
-        "nomer resi, waybill, waybill id, no waybill, awb, no awb, nomor awb, connote",
-        "courier": "courier, kurir, ekspedisi, jasa kirim",
+        "nomer resi, waybill, waybill id, no waybill, awb, no awb, nomor awb, connote, "
+        "tracking id, tracking code, no tracking, nomor pelacakan, id pelacakan, kode resi, "
+        "resi pengiriman, waybill no, waybill number, awb no, awb number, airway bill, cnote no",
+        "courier": "courier, kurir, ekspedisi, jasa kirim, courier name, nama kurir, carrier, "
+        "jasa pengiriman, shipping provider*, nama penyedia pengiriman, opsi pengiriman",
+        "status": "status*, order status, shipment status, shipping status, delivery status, "
+        "tracking status, last status, keterangan, ket",
     },
 )
 

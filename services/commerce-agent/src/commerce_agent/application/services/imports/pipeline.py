@@ -90,6 +90,7 @@ def parse_tables(
             if other is not table
         ],
         warnings=warnings.summary(),
+        first_cells=header.first_cells(rows.columns),
     )
     _report_columns(report, rows, has_images=has_images)
     return report

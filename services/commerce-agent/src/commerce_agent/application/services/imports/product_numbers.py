@@ -96,7 +96,7 @@ class ProductNumbers:
         if "weight_grams" not in row.cells:
             return None
         column, cell = row.cells["weight_grams"][0]
-        grams = read_grams(cell, column.title)
+        grams = read_grams(cell, f"{self._rows.labels.get('weight_grams', '')} {column.title}")
         if grams is None:
             detail = "the weight was not imported: write it with its unit, such as 250 g or 1.5 kg"
             self._warnings.add("weight_not_imported", detail, row.number)

@@ -1,14 +1,13 @@
 """Turn the rows of a catalogue into one validated row for each variant."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-import orjson
-
 from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.columns import Column
+from commerce_agent.application.services.imports.fields import PRODUCT_FIELDS, as_json
 from commerce_agent.application.services.imports.layouts import PRODUCTS, SHOPIFY, WOOCOMMERCE
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.application.services.imports.product_flags import ProductFlags
@@ -36,6 +35,7 @@ _NO_VARIANT: Final = ("Default Title", "Default")
 """Shopify's and TikTok Shop's names for a product's only variant."""
 _LIST: Final = re.compile(r"\D,|,\D|/[^/]+/")
 """Matches "Hitam, Navy" and "S/M/L", but not "1,5 kg" or "S/M"."""
+_NAMED_OPTION: Final = re.compile(r"Varia\w+ \d \((.+)\)")
 _VARIANT_FIELDS: Final = ("sku", "price", "on_hand", "option1_value", "variant")
 
 
@@ -87,6 +87,7 @@ class ProductRows:
         """By handle, or by the reference that WooCommerce's variations have to their parent."""
         self._handles: dict[str, str] = {}
         """The first handle of each product name."""
+        self._shared_skus = self._find_shared_skus()
 
     def __iter__(self) -> Iterator[SheetRow]:
         if self._rows.layout is WOOCOMMERCE:
@@ -102,6 +103,19 @@ class ProductRows:
                 yield row.result({})
             elif self._is_variant(row):
                 yield self._variant(row, images)
+
+    def _find_shared_skus(self) -> set[Cell | None]:
+        """Find the SKUs that name a whole product, because several of its variants have them."""
+        if self._needs_skus or not (self._has_skus and self._variant_columns):
+            return set()
+        shared, first = set(), dict[object, int]()
+        for row in self._rows:
+            key = row.cell("sku"), row.cell("handle") or row.cell("name")
+            cells = (row.cells.get(column.field, ()) for column in self._variant_columns)
+            variant = hash(tuple(str(cell).casefold() for each in cells for _, cell in each))
+            if all(key) and first.setdefault(key, variant) != variant:
+                shared.add(key[0])
+        return shared
 
     def _continue(self, row: Row, above: Row) -> None:
         """Fill in the name and the first variant cells that a list writes only once."""
@@ -147,11 +161,14 @@ class ProductRows:
         product = self._product(row)
         variation = self._variation(row, product)
         variant = str(variation["variant"])
+        parent_sku = product.parent_sku
+        if sku and row.cell("sku") in self._shared_skus:
+            parent_sku, sku = sku, None
         if not sku and not variant:
-            sku = product.parent_sku
+            sku = parent_sku
         generated = not sku and bool(product.name) and not self._needs_skus
         if generated:
-            sku = make_sku(product.parent_sku or row.line("handle") or product.name, variant)
+            sku = make_sku(parent_sku or row.line("handle") or product.name, variant)
         price, stock = self._numbers.price(row), self._numbers.stock(row)
         values: dict[str, Cell | None] = {
             "sku": sku,
@@ -170,12 +187,13 @@ class ProductRows:
             "min_quantity": self._numbers.term(row, "min_quantity"),
             "weight_grams": self._numbers.weight(row),
         }
+        values |= {e.name: row.text(e.name) for e in PRODUCT_FIELDS if e.name not in values}
         if values["track_stock"] is False and not stock:
             values["on_hand"] = None
         if not sku and not self._needs_skus and not row.faults:
             row.fail(MissingCell("a row without a SKU needs a name", field="name"))
         if generated and not row.faults:
-            detail = "rows without a SKU got one made from their name, the same on every import"
+            detail = "rows without a SKU of their own got one from their name, the same each time"
             self._warnings.add("sku_generated", detail, row.number)
         return row.result(values)
 
@@ -247,9 +265,9 @@ class ProductRows:
                 attributes.setdefault(_attribute_name(column), one.line("attributes"))
         return {
             "variant": variant,
-            "attributes": _json(attributes) or ("{}" if replaces else ""),
+            "attributes": as_json(attributes) or ("{}" if replaces else ""),
             ALL_ATTRIBUTES: replaces or None,
-            "axes": row.text("axes") or (_json(axes) if has_axes else ""),
+            "axes": row.text("axes") or (as_json(axes) if has_axes else ""),
         }
 
     def _options(self, row: Row, product: _Product) -> list[_Option]:
@@ -264,6 +282,8 @@ class ProductRows:
             if source is not None:
                 source.read(column.field, _reject_date)
                 value = source.line(column.field)
+            if self._rows.layout is WOOCOMMERCE:
+                value = value.replace("\\,", ",")
             if self._is_export and value in _NO_VARIANT:
                 value = ""
             if column.field == "variant":
@@ -271,6 +291,8 @@ class ProductRows:
                 continue
             if name := row.line(column.field.replace("value", "name")):
                 product.option_names[column.field] = name if "value" in column.field else ""
+            elif label := _NAMED_OPTION.fullmatch(self._rows.labels.get(column.field, "")):
+                product.option_names.setdefault(column.field, label[1])
             options.append(_Option(product.option_names.get(column.field, ""), value))
         return options
 
@@ -304,10 +326,6 @@ def _json_attributes(cell: Cell) -> dict[str, str]:
     if parsed is None or not all(isinstance(value, str) for value in parsed.values()):
         raise BadCell('attributes must be a JSON object like {"size": "M"}')
     return parsed
-
-
-def _json(value: Mapping[str, object]) -> str:
-    return orjson.dumps(value).decode() if value else ""
 
 
 def _sku(cell: Cell) -> str:

@@ -69,6 +69,8 @@ class FileReport:
     columns_not_read: list[NotRead] = field(default_factory=list)
     sheets_not_read: list[NotRead] = field(default_factory=list)
     warnings: list[FileWarning] = field(default_factory=list)
+    first_cells: dict[str, list[str]] = field(default_factory=dict)
+    """By column, the cells of the first rows as the file has them."""
 
 
 class Warnings:

@@ -26,7 +26,8 @@ T = TypeVar("T")
 _MAX_HINT_ROWS: Final = 6
 _HINT: Final = re.compile(
     r"\W*(?:wajib|opsional|required|optional|mandatory|hanya|harus|angka|nominal|numeri[ck]"
-    r"|numbers?|integer|tulis\w*|masukkan|(?:di)?isi\w*|mohon|enter|contoh|example)\b",
+    r"|numbers?|integer|tulis\w*|masukkan|(?:di)?isi\w*|mohon|enter|contoh|example"
+    r"|boleh|jangan)\b",
     re.IGNORECASE,
 )
 """Matches the start of a template's instruction for a column of numbers."""
@@ -119,6 +120,8 @@ class Rows:
         """The indexes of the columns that have content."""
         self.with_y: set[int] = set()
         """The indexes of the columns that have a "Y", beside which "T" means "tidak"."""
+        self.labels: dict[str, str] = {}
+        """By field, a template's second header with brackets, such as "Parcel Weight(g)"."""
         only_zeros = {column.index for column in header.columns if column.field == "price"}
         for record in self._records():
             for index, cell in enumerate(record.cells[:MAX_COLUMNS]):
@@ -145,6 +148,9 @@ class Rows:
             row = self._row(record)
             above_data = above_data and position < _MAX_HINT_ROWS and self._is_hint(record, row)
             skipped = "hints below the header" if above_data else self._skip_reason(record, row)
+            for name in row.cells if above_data else ():
+                if str(row.cell(name)).endswith(")"):
+                    self.labels.setdefault(name, str(row.cell(name)))
             if skipped:
                 self._warnings.add("rows_skipped", f"not imported: {skipped}", record.number)
                 continue
@@ -179,6 +185,8 @@ class Rows:
         """Detect a template's hint row below the header: units, "Wajib", or a sentence."""
         if record.problem:
             return False
+        if self.layout.example and re.search(self.layout.example, row.word("category")):
+            return True
         if self.layout.numeric_handles and self.fields & {"handle", "price"}:
             return not _is_number(row.cell("handle")) and not _is_number(row.cell("price"))
         numbers = [row.word(name) for name in ("price", "on_hand", "phone") if name in row.cells]
@@ -195,7 +203,8 @@ class Rows:
 
     def _skip_reason(self, record: Record, row: Row) -> str:
         cells = [each[0] for each in row.cells.values()]
-        if cells and all(cell == column.title for column, cell in cells):
+        is_repeated = bool(cells) and all(cell == column.title for column, cell in cells)
+        if is_repeated and record.number != self._header.row:
             return "the header is repeated"
         texts = (cell for cell in record.cells if cell is not None and not _is_number(cell))
         first = next(texts, None)

@@ -4,15 +4,17 @@ from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Column, Executable, PrimaryKeyConstraint, Table, Text, Uuid, text
+from sqlalchemy import Column, Executable, PrimaryKeyConstraint, Table, Text, Uuid, select, text
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.engine import Result
 
 from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.domain.services.imports.changes import ProductChange
+from commerce_agent.domain.services.imports.exported_stock import StockMove
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
 from shared.kernel.ids import new_id
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
@@ -88,6 +90,19 @@ class SqlImportChanges(TenantStore):
 
     async def counted_since(self, import_id: UUID, ids: Sequence[ProductId]) -> set[VariantId]:
         return set((await self._run(_COUNTED, import_id=import_id, ids=list(ids))).scalars())
+
+    async def stock_moves(self, ids: Sequence[VariantId]) -> dict[VariantId, list[StockMove]]:
+        moves = stock_movements.c
+        query = (
+            select(moves.variant_id, moves.created_at, moves.kind, moves.on_hand)
+            .filter_by(tenant_id=self._tenant_id)
+            .where(moves.variant_id.in_(ids), moves.on_hand != 0)
+            .order_by(moves.created_at.desc(), moves.id.desc())
+        )
+        ledgers: dict[VariantId, list[StockMove]] = {}
+        for variant_id, *move in await self._connection.execute(query):
+            ledgers.setdefault(variant_id, []).append(StockMove(*move))
+        return ledgers
 
     async def take(self, import_id: UUID, ids: Sequence[ProductId]) -> Sequence[ProductChange]:
         changes: dict[ProductId, ProductChange] = {}
