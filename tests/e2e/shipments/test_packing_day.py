@@ -1,6 +1,10 @@
-"""Twenty paid orders are booked, labelled and shipped on a phone, on the whole platform."""
+"""Paid orders are shipped on a phone, with booked couriers or with scanned tracking numbers."""
+
+from io import BytesIO
 
 import pytest
+import zxingcpp
+from PIL import Image
 from playwright.async_api import Browser, Locator, expect
 
 from tests.support.browser import looking
@@ -68,3 +72,55 @@ async def test_twenty_orders_ship_with_couriers_and_labels_in_ten_taps(
     for order, label in zip(shipped, labels, strict=True):
         assert order["tracking"].removeprefix("JNE ") in label
     assert (await clothes.order(latecomer))["status"] == "paid"
+
+
+def a_photo_of(text: str) -> bytes:
+    bars = zxingcpp.create_barcode(text, zxingcpp.BarcodeFormat.Code128).to_image(scale=8)
+    label = Image.frombytes("L", bars.shape[::-1], memoryview(bars).tobytes())
+    photo, file = Image.new("RGB", (3000, 4000), "tan"), BytesIO()
+    photo.paste(label.rotate(5, Image.Resampling.BICUBIC, True, fillcolor=255), (700, 1500))
+    photo.save(file, "JPEG", quality=95)
+    return file.getvalue()
+
+
+async def test_tracking_numbers_come_from_the_camera_and_from_a_file(
+    stack: Stack, browser: Browser
+) -> None:
+    shop = await stack.a_shop("butik")
+    clothes = await PackingShop(shop.call).open()
+    orders = [await clothes.paid(name=name) for name in ("Sari", "Ani", "Tia")]
+    email, phone = await stack.hire(shop.id, name="Dewi"), {"viewport": PHONE, "has_touch": True}
+    photo = {"name": "a.jpg", "mimeType": "image/jpeg", "buffer": a_photo_of("JP0000000001")}
+    csv = f"Pesanan,Paket\n{orders[2]['number']},JP0000000003".encode()
+    detectors = ("undefined", "class { detect = async () => [{ rawValue: 'JP0000000002' }] }")
+
+    async with looking(browser, f"{stack.base_url}/console", **phone) as (page, troubles):
+        await sign_in(page, email)
+        await page.goto(f"{stack.base_url}/console/packing")
+        for order in orders[:2]:
+            await page.get_by_label(order["number"]).tap()
+        await page.get_by_role("button", name="Enter tracking numbers").tap()
+        await expect(page.locator(".parcel")).to_have_count(2)
+        for row, detector in enumerate(detectors):
+            await page.evaluate(f"() => {{ window.BarcodeDetector = {detector}; }}")
+            async with page.expect_file_chooser() as camera:
+                await page.get_by_label("Scan the barcode").nth(row).tap()
+            await (await camera.value).set_files(photo)
+            field = page.get_by_label(orders[row]["number"])
+            await expect(field).to_have_value(f"JP000000000{row + 1}")
+        assert await page_problems(page) == []
+        await page.get_by_role("button", name="Save and mark as shipped").tap()
+        await expect(page.locator("#parcels")).to_have_text("Rows saved: 2 of 2.")
+
+        await page.get_by_text("Paste a list or use a file").tap()
+        file = {"name": "a.csv", "mimeType": "text/csv", "buffer": csv}
+        await page.get_by_label("From a file").set_input_files(file)
+        await page.get_by_role("button", name="Check the file").tap()
+        await page.locator("[name=column-1]").select_option("tracking")
+        await page.get_by_role("button", name="Check the file").tap()
+        await page.get_by_role("button", name="Save and mark as shipped").tap()
+        await expect(page.locator("#tracking-list")).to_contain_text("Rows saved: 1 of 1.")
+        assert troubles == []
+
+    tracking = [(await clothes.order(each))["tracking"] for each in orders]
+    assert tracking == ["JP0000000001", "JP0000000002", "JP0000000003"]

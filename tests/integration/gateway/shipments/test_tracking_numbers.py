@@ -10,6 +10,7 @@ from tests.support.gateway.console import INDONESIAN, field_errors, text_of
 from tests.support.gateway.console import agent as agent
 from tests.support.gateway.orders import OrdersApi
 from tests.support.gateway.packing import clothes as clothes
+from tests.support.gateway.packing import ids
 from tests.support.gateway.packing import packing_api as packing_api
 
 PAGE = "/console/shipments/tracking"
@@ -191,3 +192,69 @@ async def test_a_phone_number_or_a_name_is_no_tracking_number(clothes, packing_a
         is_problem(refused, 422, "bad_cell")
     same = await clothes.must("PUT", url.format(**order), {"tracking": "indah cargo 0123456780"})
     assert same["tracking"] == "Indah Cargo 0123456780"
+
+
+async def test_each_ticked_order_has_a_row_that_stays_until_it_is_saved(clothes, http, agent):
+    sari, dewi, ani, other = [await clothes.paid(name=n) for n in ("Sari", "Dewi", "Ani", "Tia")]
+    ticked = ids(sari, dewi, ani)
+    page = (await http.get(PAGE, params=ticked, headers=agent)).text
+    assert (f"Dewi · {dewi['number']}" in page, other["number"] in page) == (True, False)
+    assert other["number"] in await text_of(http, PAGE, agent)
+    assert "Book couriers" not in await text_of(http, "/console/packing", agent)
+    assert (await http.get("/console/packing/book", headers=agent)).status_code == 303
+    assert field_errors(await http.post(f"{PAGE}/parcels", data=ticked, headers=agent))
+
+    typed = {f"tracking-{sari['number']}": "JP1234567890", f"tracking-{dewi['number']}": "12 34"}
+    saved = (await http.post(f"{PAGE}/parcels", data=ticked | typed, headers=agent)).text
+
+    assert [each["number"] in saved for each in (sari, dewi, ani)] == [False, True, True]
+    assert ('value="12 34"' in saved, "without spaces" in saved) == (True, True)
+    assert await standing(clothes, sari, dewi, ani) == [
+        ("shipped", "JP1234567890"),
+        *[("unfulfilled", "")] * 2,
+    ]
+
+
+async def test_a_scan_takes_only_the_couriers_barcode(clothes, http, agent):
+    order, url = await clothes.paid(), f"{PAGE}/barcode/upload"
+    codes = f"{order['number']}\nhttps://kurir.example/JP1234567890\nJP1234567890"
+
+    read = await http.post(url, data={"codes": codes}, headers=agent)
+
+    assert read.json() == {"tracking": "JP1234567890"}
+    for unclear in (order["number"], "JP1234567890\nJP1234567891"):
+        assert field_errors(await http.post(url, data={"codes": unclear}, headers=agent))
+    no_image = await http.post(url, files={"photo": ("a.jpg", b"text")}, headers=agent)
+    is_problem(no_image, 422, "bad_picture")
+
+
+async def test_staff_point_to_a_column_and_a_cancelled_row_ships_nothing(
+    clothes, packing_api, http, agent
+):
+    sent, void = await clothes.paid(), await clothes.paid()
+    csv = (
+        f"Pesanan,Status,Paket\n{sent['number']},Dikirim,JX1000000001\n"
+        f"{void['number']},Batal,JX1000000002"
+    )
+    file = {"files": {"file": ("a.csv", csv.encode())}, "headers": agent | INDONESIAN}
+
+    asked = await http.post(f"{PAGE}/upload", **file)
+    read = await http.post(f"{PAGE}/upload", data={"column-2": "tracking"}, **file)
+
+    assert "JX1000000001 · JX1000000002" in asked.text
+    assert f">{sent['number']} JX1000000001</textarea>" in read.text
+    assert "Di file tertulis “Batal”" in read.text
+    url = f"{packing_api.base}/shipments/tracking/import?column=Paket=tracking"
+    imported = await http.post(url, content=csv, headers=packing_api.key)
+    assert results(imported.json()) == ["shipped", "cancelled_row"]
+    assert await standing(clothes, void) == [("unfulfilled", "")]
+
+
+async def test_a_label_prints_no_weight_that_the_catalogue_lacks(clothes, packing_api, http, agent):
+    await clothes.paid()
+    assert "500 g" not in await text_of(http, "/console/shipments/labels", agent)
+
+    url, weights = f"{packing_api.base}/products/import", "sku,berat\nGAMIS-M,500"
+    await http.post(url, content=weights, headers=packing_api.key)
+
+    assert "500 g" in await text_of(http, "/console/shipments/labels", agent)

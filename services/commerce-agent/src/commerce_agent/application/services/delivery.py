@@ -265,6 +265,12 @@ async def weigh(uow: UnitOfWork, items: Iterable[Item]) -> int:
     return grams
 
 
+async def has_weights(uow: UnitOfWork, items: Sequence[Item]) -> bool:
+    """Check that `weigh` needs no default weight for these items."""
+    goods = with_weight(items)
+    return all([not e.is_custom and (await _variant(uow, e)).weight_grams for e in goods])
+
+
 def with_weight(items: Sequence[ItemT]) -> Sequence[ItemT]:
     """Leave out custom items beside products, where they are a service such as embroidery."""
     return [each for each in items if not each.is_custom] or items

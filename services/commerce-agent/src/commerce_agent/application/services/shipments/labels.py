@@ -1,9 +1,9 @@
 """Shipping labels for many orders."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
-from commerce_agent.application.services.delivery import weigh
+from commerce_agent.application.services.delivery import has_weights, weigh
 from commerce_agent.application.services.shipments.packing import (
     PackingService,
     StepOutcome,
@@ -36,14 +36,13 @@ class ShippingLabelService:
             for each in chosen:
                 order = each.order
                 customer = Party(each.customer_name or "", each.customer_phone or "")
-                grams = await weigh(uow, order.refunds.remaining(order.lines))
+                lines, parcel = order.refunds.remaining(order.lines), latest.get(order.id)
+                grams = await weigh(uow, lines)
                 try:
                     await require_no_hold(uow, order)
-                    labels.append(
-                        shipping_label(
-                            order, latest.get(order.id), shop=shop, customer=customer, grams=grams
-                        )
-                    )
+                    label = shipping_label(order, parcel, shop=shop, customer=customer, grams=grams)
+                    is_known = (parcel and parcel.status.is_live) or await has_weights(uow, lines)
+                    labels.append(replace(label, is_weight_known=is_known))
                 except Conflict as error:
                     skipped.append(StepOutcome(order.id, order.number, error))
         return labels, skipped

@@ -14,6 +14,7 @@ from commerce_agent.application.services.imports.options import (
     ParseRequest,
 )
 from commerce_agent.application.services.imports.report import FileReport
+from commerce_agent.application.services.imports.tracking_numbers import CancelledRow
 from commerce_agent.application.services.shipments.packing import (
     MAX_ORDERS,
     TooManyOrders,
@@ -101,6 +102,12 @@ class TrackingService:
                 raise TooManyOrders
             return [_imported(each) for each in sheet.rows()], sheet.report
 
+    async def among(self, tenant_id: TenantId, barcodes: Sequence[str]) -> set[str]:
+        """Pick the tracking numbers among a parcel's barcodes, leaving out links and orders."""
+        codes = {each for each in barcodes if each and sole_waybill(each) == each}
+        orders = await self.queries.find_by_numbers(tenant_id, codes, ())
+        return codes - {number for _, number, _ in orders}
+
     async def record(self, tenant_id: TenantId, rows: Sequence[TrackingRow]) -> list[TrackingRow]:
         """Give each order its number, and ship it unless it has left. Raises `TooManyOrders`.
 
@@ -167,10 +174,12 @@ async def _lock_parcel(uow: UnitOfWork, order_id: OrderId, tracking: str) -> Ord
 
 def _imported(row: SheetRow) -> TrackingRow:
     number, tracking = (str(row.cells.get(name, "")) for name in ("number", "tracking"))
-    faults = (
-        BadCell(Detail.restore(each.detail, each.message_id, each.values)) for each in row.faults
-    )
-    return TrackingRow(row.number, number, tracking, error=next(faults, None))
+    if not row.faults:
+        return TrackingRow(row.number, number, tracking)
+    fault = row.faults[0]
+    kind = CancelledRow if fault.code == CancelledRow.code else BadCell
+    error = kind(Detail.restore(fault.detail, fault.message_id, fault.values))
+    return TrackingRow(row.number, number, tracking, error=error)
 
 
 def _cleaned(row: TrackingRow) -> TrackingRow:

@@ -52,6 +52,8 @@ class ShippingLabel:
     grams: int
     cod_amount: Money | None
     lines: tuple[OrderLine, ...]
+    is_weight_known: bool = True
+    """False if `grams` is the shop's default, and no courier was told it."""
 
 
 def shipping_label(

@@ -3,6 +3,7 @@
 from typing import Annotated, Any
 
 from fastapi import Form, Query, Response
+from fastapi.responses import RedirectResponse
 from pydantic import Field
 
 from commerce_agent.application.ports.delivery import (
@@ -50,10 +51,12 @@ class RetryForm(FormModel):
 @router.get("/book")
 async def booking_dialog(
     view: CurrentView,
-    order_ids: Annotated[list[OrderId], Query()],
     shipping: Service[DeliveryService],
     packing: Service[PackingService],
+    order_ids: Annotated[list[OrderId] | None, Query()] = None,
 ) -> Response:
+    if not order_ids:
+        return RedirectResponse("/console/packing", 303)
     tenant = view.tenant_id
     account = (await shipping.settings.get(tenant)).account
     rows = await packing.select(tenant, order_ids)

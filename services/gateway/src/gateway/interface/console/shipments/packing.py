@@ -7,6 +7,7 @@ from fastapi import Form, Query, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.packing_queries import PackingGroup, PackingQueries
+from commerce_agent.application.services.delivery import DeliveryService
 from commerce_agent.application.services.shipments.packing import PackingService, StepOutcome
 from commerce_agent.domain.entities.shipment import Shipment
 from commerce_agent.domain.services.shipments.packing import is_packable, packing_hold, pick_list
@@ -34,6 +35,7 @@ class SelectionForm(FormModel):
 async def packing_page(
     view: CurrentView,
     packing_queries: Service[PackingQueries],
+    shipping: Service[DeliveryService],
     group: PackingGroup = PackingGroup.READY,
     cursor: str | None = None,
 ) -> Response:
@@ -42,6 +44,7 @@ async def packing_page(
         "console/shipments/packing.html",
         group=group,
         orders=orders,
+        account=(await shipping.settings.get(view.tenant_id)).account,
         counts=await packing_queries.count(view.tenant_id),
         shipments=await latest_shipments(view, [each.order.id for each in orders.data]),
         hold_of=packing_hold,

@@ -1,14 +1,22 @@
 """Console pages for tracking numbers: one order's dialog, and a list for many orders."""
 
+import asyncio
+from io import BytesIO
 from typing import Annotated
 
-from fastapi import Form, Response, UploadFile
+import zxingcpp
+from fastapi import Form, Query, Response, UploadFile
+from fastapi.responses import JSONResponse
+from PIL import Image
 from pydantic import Field
 
 from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.queries.packing_queries import PackingGroup
 from commerce_agent.application.services.imports.header import MissingColumn
-from commerce_agent.application.services.imports.options import ImportOptions
+from commerce_agent.application.services.imports.options import ImportOptions, ListKind
+from commerce_agent.application.services.shipments.packing import MAX_ORDERS, PackingService
 from commerce_agent.application.services.shipments.tracking_numbers import (
+    TrackingRow,
     TrackingService,
     pasted_rows,
 )
@@ -17,11 +25,14 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.console import import_texts
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.shipments.packing import SelectionForm, latest_shipments
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
+from shared.media.conversion import normalize_image
 
 router = console_router("/console", Scope.ORDERS_WRITE)
 
@@ -55,8 +66,66 @@ async def set_tracking_number(
 
 
 @router.get("/shipments/tracking")
-async def tracking_numbers_page(view: CurrentView) -> Response:
-    return await view.page("console/shipments/tracking.html", rows=[], outcomes=[])
+async def tracking_numbers_page(
+    view: CurrentView,
+    packing: Service[PackingService],
+    order_ids: Annotated[list[OrderId] | None, Query()] = None,
+) -> Response:
+    """Show a row for each ticked order, or else for each that is ready, unless it is booked."""
+    if order_ids:
+        rows = await packing.select(view.tenant_id, order_ids)
+    else:
+        ready = await packing.queries.list(view.tenant_id, PackingGroup.READY, limit=MAX_ORDERS)
+        rows = list(ready.data)
+    shipments = await latest_shipments(view, [each.order.id for each in rows])
+    booked = {order_id for order_id, each in shipments.items() if each.status.is_live}
+    rows = [each for each in rows if each.order.delivery and not each.order.is_pick_up]
+    parcels = [each for each in rows if each.order.id not in booked]
+    return await view.page("console/shipments/tracking.html", parcels=parcels)
+
+
+@router.post("/shipments/tracking/parcels")
+async def record_parcels(
+    view: CurrentView,
+    form: Annotated[SelectionForm, Form()],
+    packing: Service[PackingService],
+    numbers: Service[TrackingService],
+) -> Response:
+    """Save the rows that are filled in. Those that are refused or empty stay in the form."""
+    fields, rows = await view.request.form(), []
+    parcels = await packing.select(view.tenant_id, form.order_ids)
+    for row, number in enumerate((each.order.number or "" for each in parcels), 1):
+        if typed := str(fields.get(f"tracking-{number}", "")).strip()[: limits.TRACKING_NUMBER]:
+            rows.append(TrackingRow(row, number, typed))
+    if not rows:
+        raise FieldError("order_ids", _("Enter at least one tracking number."))
+    outcomes = await numbers.record(view.tenant_id, rows)
+    saved = {each.number for each in outcomes if each.result}
+    left = [each for each in parcels if each.order.number not in saved]
+    template = "console/shipments/_parcels.html"
+    return view.fragment(template, parcels=left, outcomes=outcomes, typed=fields)
+
+
+@router.post("/shipments/tracking/barcode/upload")
+async def read_barcode(
+    view: CurrentView,
+    numbers: Service[TrackingService],
+    photo: UploadFile | None = None,
+    codes: Annotated[str, Form(max_length=limits.TRACKING_LIST)] = "",
+) -> Response:
+    """Find the tracking number among the ``codes`` that the browser read, or else in the photo."""
+    barcodes = codes.splitlines()
+    if photo and not barcodes:
+        barcodes = await asyncio.to_thread(_barcodes_in, await photo.read())
+    found = await numbers.among(view.tenant_id, barcodes)
+    if len(found) != 1:
+        raise FieldError("photo", _("Take a sharp, close photo of only the courier's barcode."))
+    return JSONResponse({"tracking": found.pop()})
+
+
+def _barcodes_in(photo: bytes) -> list[str]:
+    with Image.open(BytesIO(normalize_image(photo))) as image:
+        return [each.text for each in zxingcpp.read_barcodes(image)]
 
 
 @router.post("/shipments/tracking")
@@ -81,8 +150,17 @@ async def read_tracking_file(
     try:
         rows, report = await numbers.read(file.file, ImportOptions())
     except MissingColumn as error:
-        message = _("The file needs the columns “Order number” and “Tracking number”.")
-        raise FieldError("file", message) from error
+        columns = import_texts.unclear_columns(error.data)
+        mapping = import_texts.chosen_mapping(columns, await view.request.form(), {})
+        if not mapping:  # the file stays in its field, and is sent again with the answer
+            values = {"columns": columns, "kind": ListKind.TRACKING, "texts": import_texts}
+            response = view.fragment("console/imports/_columns.html", asks=True, **values)
+            response.headers["hx-retarget"] = "#tracking-columns"
+            return response
+        try:
+            rows, report = await numbers.read(file.file, ImportOptions(columns=mapping))
+        except MissingColumn:
+            raise FieldError("file", _(import_texts.NEEDED_COLUMNS[ListKind.TRACKING])) from error
     return view.fragment(
         "console/shipments/_tracking_list.html",
         rows=[each for each in rows if not each.error],
