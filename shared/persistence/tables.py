@@ -244,6 +244,7 @@ domain_events = Table(
     Column("version", SmallInteger, nullable=False),
     Column("body", JSONB, nullable=False),
     timestamp_column("occurred_at", required=True),
+    Column("caller_name", Text, server_default=text("audit_caller_name()")),
     # under row-level security ``->>`` cannot use an index, because it is not leakproof
     Column("conversation_key", Text, Computed("body ->> 'conversation_id'", persisted=True)),
     Column("order_key", Text, Computed("body ->> 'order_id'", persisted=True)),

@@ -27,7 +27,7 @@ def _events() -> dict[str, set[str]]:
     for package in (commerce_agent.domain.events, gateway.domain.events):
         for module in pkgutil.iter_modules(package.__path__):
             importlib.import_module(f"{package.__name__}.{module.name}")
-    common = {"tenant_id", "occurred_at"}
+    common = {"tenant_id", "occurred_at", "changes"}  # the last is personal, and is not sent
     return {
         kind.name: {field.name for field in fields(kind)} - common
         for kind in _kinds(DomainEvent)

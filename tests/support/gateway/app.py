@@ -19,6 +19,7 @@ import orjson
 from asgi_lifespan import LifespanManager
 from pydantic import SecretStr
 
+from commerce_agent.domain.value_objects.tenants.role import Preset
 from gateway.main import create_api, create_app, serve
 from shared.config.settings import HttpSettings, PlatformSettings, SecuritySettings
 from shared.kernel.ids import ChannelId, TenantId, new_id
@@ -195,6 +196,7 @@ async def a_member(
     name: str = "Ani",
     team: str = "",
     sees: str = "all",
+    preset: str | None = None,
 ) -> tuple[UUID, dict[str, str]]:
     """Somebody who works in the shop and has signed in: their id, and the headers of a request.
     That they were seen is noted by nobody, so that what a request changes can be compared. The
@@ -208,9 +210,10 @@ async def a_member(
         NO_PASSWORD,
     )
     await database.execute(
-        "INSERT INTO memberships (tenant_id, id, name, email, role, team, sees)"
-        " VALUES ($1, $2, $3, $4, $5, $6, $7)",
-        *(shop.id, member, name, email, role, team, sees),
+        "INSERT INTO memberships (tenant_id, id, name, email, role, team, sees, preset, rights)"
+        " VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)",
+        *(shop.id, member, name, email, role, team, sees, preset),
+        list(Preset(preset).default_rights) if preset else [],
     )
     token = secrets.token_urlsafe(32)
     key = read_secret_key(PEPPER, "API_KEY_PEPPER")

@@ -8,7 +8,7 @@ COLUMNS = {
     "conversations": "attention state trouble team",
     "customers": "language marketing_consent_source",
     "dead_letters": "queue kind key ordering_key code",
-    "domain_events": "name conversation_key order_key",
+    "domain_events": "name conversation_key order_key caller_name",
     "expenses": "source category currency method account actor",
     "follow_ups": "kind reason author template",
     "former_member_names": "name",
@@ -56,7 +56,7 @@ COLUMNS = {
     "alert_preferences": "muted phone language",
     "alert_senders": "vapid_public_key vapid_key_ciphertext",
     "api_keys": "name prefix digest scopes",
-    "audit_log": "actor action subject data actor_kind via address",
+    "audit_log": "actor action subject actor_kind via address",
     "broadcasts": "name text poster template_values audience status pause_reason wait_reason"
     " created_by",
     "channels": "problem_detail name session base_url api_key_ciphertext webhook_secret_ciphertext"
@@ -74,7 +74,7 @@ COLUMNS = {
     " reasoning_effort preset",
     "login_failures": "key",
     "login_sessions": "digest",
-    "memberships": "name email team password_hash language",
+    "memberships": "name email team password_hash language preset rights",
     "notice_templates": "occasion language text",
     "order_numbers": "month",
     "password_links": "digest",

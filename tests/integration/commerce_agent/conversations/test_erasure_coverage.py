@@ -102,6 +102,8 @@ class Shop:
         words["close_reason"] = word
         await self.new("returns", order_id=order, ticket_id=ticket, status="refused", **words)
         await self.work(chat, order, word)
+        entry = {"actor": "Ani", "action": "order.corrected", "subject": "A-1", "subject_id": order}
+        await self.new("audit_log", data={"changes": [{"old": word}]}, **entry)
         merged = new_id()
         await self.event("conversation.merged", {"conversation_id": chat.id, "merged_id": merged})
         for conversation in (chat.id, merged):
@@ -170,6 +172,7 @@ class Shop:
             customer_id=customer,
             currency="IDR",
             delivery={"address": word},
+            corrected_at=utc_now(),
             note=word,
             tracking=word,
             terms={"earlier_parcels": {word: {"amount": 0}}},

@@ -22,7 +22,7 @@ NOT_AUDITED = {
     "sale_entries", "import_changes", "shipments", "message_charges",
     "former_member_names",
     # the platform's bookkeeping
-    "audit_log", "alert_senders", "dead_letters", "domain_events", "early_events", "embeddings",
+    "audit_log", "alert_senders", "dead_letters", "early_events", "embeddings",
     "idempotency_keys", "inbox_events", "llm_usage", "queue_messages", "removed_job_usage",
     "report_changes", "report_facts", "report_totals", "webhook_attempts", "webhook_deliveries",
     "image_features",

@@ -56,7 +56,7 @@ def test_the_page_says_of_every_scope_which_roles_have_it() -> None:
 def _covered(scope: Scope, scopes: frozenset[Scope], everything: bool) -> bool:
     if everything:
         return scope is not Scope.PLATFORM
-    return scope.endswith(":read") and f"{scope[:-5]}:write" in scopes
+    return scope.endswith((":read", ":fulfil")) and f"{scope.split(':')[0]}:write" in scopes
 
 
 def keyed(found: list[tuple[str, str, dict[str, Any]]]) -> Iterator[tuple[str, str, Any]]:

@@ -12,6 +12,7 @@ from typing import Any, Final, Generic, TypeVar
 from commerce_agent.application import tasks
 from commerce_agent.application.services import expenses
 from commerce_agent.application.services.conversations.order_follow_up import update_chat_states
+from commerce_agent.application.services.conversations.participants import release_assignments
 from commerce_agent.application.services.customers.customer_service import recount_orders
 from commerce_agent.application.services.follow_ups import planning
 from commerce_agent.application.services.orders.correction_requests import end_request
@@ -44,6 +45,7 @@ from commerce_agent.domain.events.payment_events import (
     PaymentReversed,
 )
 from commerce_agent.domain.events.shipment_events import ShipmentChanged
+from commerce_agent.domain.events.tenant_events import MemberChanged
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Task
 
@@ -90,6 +92,9 @@ class Enqueue(Step[Callable[[Any], Task | None]]):
 
 
 EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
+    "assignments": ForEach({
+        MemberChanged: release_assignments,
+    }),
     "customers' requests": ForEach({
         OrderCancelled | OrderExpired | OrderRefunded | OrderReversed: end_request,
     }),

@@ -31,7 +31,7 @@ from gateway.application.services.assistant import AssistantJobs, ReplyFacts, St
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.outreach import Outreach
 from gateway.application.services.conversations.reply_corrections import ReplyCorrections
-from gateway.domain.entities.api_key import Caller, Right, Scope
+from gateway.domain.entities.api_key import INCLUDED_IN, Caller, Right, Scope
 from gateway.domain.entities.staff import MembersOnly
 from gateway.wiring.container import Container, HelpdeskServices
 from shared.kernel.clock import utc_now
@@ -139,7 +139,7 @@ class PathTenant:
 
     def __init__(self, scope: Scope) -> None:
         self._scope = scope
-        self.opens = (scope, Scope.PRODUCTS_WRITE) if scope is Scope.STOCK_WRITE else (scope,)
+        self.opens = (scope, INCLUDED_IN[scope]) if scope in INCLUDED_IN else (scope,)
 
     async def __call__(self, tenant_id: str, request: Request) -> TenantId:
         caller = await current_caller(request)

@@ -104,6 +104,7 @@ class TimelineEntry:
     name: str
     body: Mapping[str, Any]
     occurred_at: datetime
+    caller_name: str | None = None
 
 
 class OrderOverviews(Protocol):

@@ -1,13 +1,20 @@
 """Member entity: a staff user's role and settings in one shop."""
 
 import re
+from collections.abc import Collection
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Final
 
 from commerce_agent.domain.events.tenant_events import MemberAdded, MemberChanged
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.tenants.role import Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import (
+    PRESETS_WITHOUT_CHATS,
+    Preset,
+    Right,
+    Role,
+    Visibility,
+)
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
@@ -39,6 +46,16 @@ class LastOwner(Conflict):
     message = "A shop needs at least one owner. Make another member an owner first."
 
 
+class NotAssignable(Conflict):
+    code = "member_not_assignable"
+    message = "This member does not handle chats or tickets."
+
+
+class BadRights(Invalid):
+    code = "bad_rights"
+    message = "These rights do not fit the member."
+
+
 class BadEmail(Invalid):
     code = "bad_email"
     message = "Invalid e-mail address."
@@ -56,6 +73,9 @@ class Member(Aggregate):
     team: str = ""
     sees: Visibility = Visibility.ALL
     """The conversations visible to an agent. Owners and admins see all."""
+    preset: Preset | None = None
+    rights: tuple[Right, ...] = ()
+    """The rights of an agent with a preset. The shop decides for other agents."""
     available: bool = True
     """If true, new conversations may be assigned to the member while online."""
     active: bool = True
@@ -78,8 +98,10 @@ class Member(Aggregate):
         team: str = "",
         sees: Visibility = Visibility.ALL,
         password_hash: str | None = None,
+        preset: Preset | None = None,
+        rights: Collection[Right] | None = None,
     ) -> "Member":
-        """Create a member. Raises `BadText`, `BadEmail`."""
+        """Create a member. Raises `BadText`, `BadEmail`, `BadRights`."""
         member = cls(
             id=user_id,
             tenant_id=tenant_id,
@@ -89,6 +111,8 @@ class Member(Aggregate):
             team=optional_line(team, field="team", longest=limits.TEAM),
             sees=sees,
             password_hash=password_hash,
+            preset=preset,
+            rights=checked_rights(role, preset, rights),
         )
         member._record(
             MemberAdded(tenant_id=tenant_id, occurred_at=at, user_id=user_id, role=role.value)
@@ -98,6 +122,11 @@ class Member(Aggregate):
     @property
     def is_owner(self) -> bool:
         return self.active and self.role is Role.OWNER
+
+    @property
+    def is_assignable(self) -> bool:
+        """True if the member can be given, or be mentioned in, a conversation or a ticket."""
+        return self.active and self.preset not in PRESETS_WITHOUT_CHATS
 
     @property
     def has_password(self) -> bool:
@@ -118,8 +147,20 @@ class Member(Aggregate):
         sees: Visibility | None = None,
         available: bool | None = None,
         active: bool | None = None,
+        preset: Preset | None = None,
+        drop_preset: bool = False,
+        rights: Collection[Right] | None = None,
     ) -> None:
-        """Update the given fields; ``None`` leaves a field unchanged. Raises `BadText`."""
+        """Update the given fields; ``None`` leaves a field unchanged.
+
+        A new preset brings its default rights, and a role other than agent drops the preset.
+
+        Raises `BadText`, `BadRights`.
+        """
+        if preset is None and not drop_preset and role in (None, Role.AGENT):
+            preset = self.preset
+        if rights is None and preset is self.preset:
+            rights = self.rights
         wanted = {
             "name": None if name is None else line(name, field="name", longest=limits.MEMBER_NAME),
             "role": role,
@@ -129,11 +170,13 @@ class Member(Aggregate):
             "sees": sees,
             "available": available,
             "active": active,
+            "preset": preset,
+            "rights": checked_rights(role or self.role, preset, rights),
         }
         changes = {
             key: value
             for key, value in wanted.items()
-            if value is not None and value != getattr(self, key)
+            if (value is not None or key == "preset") and value != getattr(self, key)
         }
         for key, value in changes.items():
             setattr(self, key, value)
@@ -152,6 +195,21 @@ class Member(Aggregate):
                 tenant_id=self.tenant_id, occurred_at=at, user_id=self.id, fields=("password",)
             )
         )
+
+
+def checked_rights(
+    role: Role, preset: Preset | None, rights: Collection[Right] | None
+) -> tuple[Right, ...]:
+    """Return a member's own rights; ``None`` asks for the preset's. Raises `BadRights`."""
+    if rights is None:
+        rights = preset.default_rights if preset else ()
+    if preset and role is not Role.AGENT:
+        raise BadRights("Owners and admins have no preset.", field="preset")
+    if rights and not preset:
+        raise BadRights("Only a member with a preset has rights of their own.", field="rights")
+    if Right.MANAGE_ORDERS not in rights and {Right.REFUND, Right.DISCOUNT} & set(rights):
+        raise BadRights("Refunds and discounts need the right to manage orders.", field="rights")
+    return tuple(each for each in Right if each in rights)
 
 
 def normalize_email(text: str) -> str:

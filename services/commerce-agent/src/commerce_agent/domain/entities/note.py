@@ -47,7 +47,7 @@ class Note(Aggregate):
         cleaned = paragraph(text, field="text")
         if not cleaned:
             raise BadText("text must not be empty", field="text")
-        mentions = _mentioned(cleaned, list(members))
+        mentions = _mentioned(cleaned, [each for each in members if each.is_assignable])
         note = cls(
             id=NoteId(new_id()),
             tenant_id=tenant_id,

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
+from typing import Any
 
 from commerce_agent.domain.entities.orders.basket import MAX_LINES, MAX_QUANTITY, RECAP_TTL, Basket
 from commerce_agent.domain.entities.orders.errors import (
@@ -130,6 +131,7 @@ class Order(Basket, Fulfilment):
         actor: str,
         at: datetime,
         term: timedelta | None,
+        changes: tuple[dict[str, Any], ...] = (),
     ) -> int:
         """Take the content of a corrected copy, and return the money that is now too much.
 
@@ -162,6 +164,7 @@ class Order(Basket, Fulfilment):
                 number=self.number or "",
                 amount=self.total.amount,
                 previous_amount=previous.amount,
+                changes=changes,
                 currency=self.currency,
                 changed=changed,
                 actor=actor,

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import ClassVar
+from typing import Any, ClassVar
 
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
 from shared.kernel.events import DomainEvent
@@ -140,6 +140,8 @@ class OrderCorrected(OrderEvent):
     currency: str
     changed: tuple[str, ...]
     actor: str
+    changes: tuple[dict[str, Any], ...] = ()
+    """Each value's ``field``, ``old`` and ``new``. Personal, so webhooks leave it out."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

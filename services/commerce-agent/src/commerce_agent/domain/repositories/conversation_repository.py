@@ -8,7 +8,7 @@ from uuid import UUID
 
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.note import Note
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, UserId
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId
 
@@ -86,6 +86,10 @@ class ConversationRepository(Protocol):
 
     async def ids_waiting_for_shop_resume(self) -> list[ConversationId]:
         """List the conversations that the shop's pause took from the AI, longest wait first."""
+        ...
+
+    async def ids_of_member(self, member_id: UserId) -> list[ConversationId]:
+        """List the conversations that a member is assigned to or participates in."""
         ...
 
     async def is_simulated(self, customer_id: CustomerId) -> bool:

@@ -41,7 +41,7 @@ class MemberRepository(Protocol):
         ...
 
     async def get_active(self, user_id: UserId) -> Member:
-        """Return an active member. Raises `MemberNotFound`, also for an inactive one."""
+        """Return a member to assign. Raises `NotAssignable`, and `MemberNotFound` if inactive."""
         ...
 
     async def active(self) -> Sequence[Member]:

@@ -11,6 +11,7 @@ from commerce_agent.domain.value_objects.ids import (
     OrderId,
     TicketId,
     TicketTemplateId,
+    UserId,
 )
 from shared.kernel.ids import ConversationId
 
@@ -42,6 +43,10 @@ class TicketRepository(Protocol):
 
     async def unsolved_of_order(self, order_id: OrderId) -> list[Ticket]:
         """Return the order's tickets that still need work."""
+        ...
+
+    async def unsolved_of_member(self, member_id: UserId) -> list[Ticket]:
+        """Return the tickets that are assigned to a member and still need work."""
         ...
 
     async def resolved_in(self, conversation_id: ConversationId) -> list[Ticket]:

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.domain.value_objects.tenants.role import Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Preset, Right, Role, Visibility
 from gateway.domain.entities.api_key import Scope
 from shared.kernel.ids import TenantId
 
@@ -68,7 +68,9 @@ class Session:
     language: Language | None = None
     """The console's language; ``None`` follows the browser."""
     agent_rights: frozenset[Right] = frozenset()
-    """What the shop allows its agents."""
+    """What the shop allows its agents without a preset."""
+    preset: Preset | None = None
+    rights: tuple[Right, ...] = ()
     is_confirmed: bool = False
     """True for a few minutes after the member has given their password again."""
     must_set_up_two_factor: bool = False

@@ -36,6 +36,8 @@ class Scope(StrEnum):
     CUSTOMERS_WRITE = "customers:write"
     ORDERS_READ = "orders:read"
     ORDERS_WRITE = "orders:write"
+    ORDERS_FULFIL = "orders:fulfil"
+    """Prepare, ship and deliver orders, but not change them. Included in ``orders:write``."""
     PAYMENTS_RECORD = "payments:record"
     """Record and reverse payments taken outside a provider."""
     PAYMENT_ACCOUNTS_READ = "payment-accounts:read"
@@ -62,6 +64,10 @@ class Scope(StrEnum):
     SIMULATOR = "simulator"
 
 
+INCLUDED_IN: Final = {
+    Scope.STOCK_WRITE: Scope.PRODUCTS_WRITE,
+    Scope.ORDERS_FULFIL: Scope.ORDERS_WRITE,
+}
 _POWERFUL_SCOPES: Final = frozenset({Scope.ALL, Scope.MEMBERS_WRITE, Scope.PAYMENT_ACCOUNTS_WRITE})
 """Whoever holds one of these can let others into the shop or redirect its money."""
 
@@ -111,7 +117,7 @@ class Caller:
     viewer: Viewer | None = None
     """Restricts the visible conversations; ``None`` means all."""
     denied_rights: frozenset[Right] = frozenset()
-    """The rights that the shop has not given to its agents. Empty for every other caller."""
+    """The rights that an agent has not been given. Empty for every other caller."""
     is_confirmed: bool = field(default=True, compare=False)
     """False for a session that has not given its password again in the last minutes."""
     must_set_up_two_factor: bool = False
@@ -180,13 +186,20 @@ class Caller:
     def order_rights(self) -> Rights:
         """The scopes and rights that decide which actions an order offers to the caller."""
         held = {
-            Rights.WRITE: self.may(Scope.ORDERS_WRITE),
+            Rights.FULFIL: self.may(Scope.ORDERS_FULFIL),
+            Rights.MANAGE: self.may(Scope.ORDERS_WRITE),
             Rights.RECORD_MONEY: self.may(Scope.PAYMENTS_RECORD),
             Rights.TAKE_CASH: self.may_collect(Right.TAKE_CASH),
             Rights.CHECK_PROOFS: self.may_collect(Right.CHECK_PROOFS),
             Rights.REFUND: self.has_right(Right.REFUND),
         }
         return Rights(sum(each.value for each, is_held in held.items() if is_held))
+
+    @property
+    def may_read_requests(self) -> bool:
+        """False for a member who neither reads chats nor decides what customers ask in them."""
+        needed = (Scope.CONVERSATIONS_READ, Scope.ORDERS_WRITE)
+        return self.member_id is None or any(map(self.may, needed))
 
     def belongs_to(self, tenant: str) -> bool:
         """Check whether a tenant id or slug from a URL is the caller's own tenant."""
@@ -216,7 +229,5 @@ def validate_scopes(wanted: Iterable[str], *, operator: bool) -> Collection[Scop
 
 
 def _write_scope(scope: Scope) -> str:
-    if scope is Scope.STOCK_WRITE:
-        return Scope.PRODUCTS_WRITE
     subject, _, verb = scope.partition(":")
-    return f"{subject}:write" if verb == "read" else scope
+    return f"{subject}:write" if verb == "read" else INCLUDED_IN.get(scope, scope)

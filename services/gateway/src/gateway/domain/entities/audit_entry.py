@@ -17,6 +17,7 @@ class AuditCategory(StrEnum):
     SETTINGS = "settings"
     PRICES = "prices"
     DISCOUNTS = "discounts"
+    ORDERS = "orders"
     PAYMENTS = "payments"
     DATA = "data"
 
@@ -39,6 +40,7 @@ CATEGORY_BY_KIND: Final = {
     **dict.fromkeys(("api_key", "signing_secret"), AuditCategory.KEYS),
     **dict.fromkeys(("price", "price_list", "product", "product_options"), AuditCategory.PRICES),
     **dict.fromkeys(("voucher", "order_discount"), AuditCategory.DISCOUNTS),
+    "order": AuditCategory.ORDERS,
     **dict.fromkeys(("payment", "refund", "expense"), AuditCategory.PAYMENTS),
     **dict.fromkeys(("customer", *ExportKind), AuditCategory.DATA),
 }

@@ -1,8 +1,14 @@
-"""Password rules, sign-in errors and the scopes of each staff role."""
+"""Password rules, sign-in errors and the scopes of each staff role and preset."""
 
+from collections.abc import Collection
 from typing import Final
 
-from commerce_agent.domain.value_objects.tenants.role import Role
+from commerce_agent.domain.value_objects.tenants.role import (
+    PRESETS_WITHOUT_CHATS,
+    Preset,
+    Right,
+    Role,
+)
 from gateway.domain.entities.api_key import Scope
 from shared.kernel import limits
 from shared.kernel.errors import Forbidden, Invalid, TooMany, Unauthorized
@@ -85,6 +91,23 @@ ROLE_SCOPES: Final = {
 Admins can do everything except manage owners; agents handle customers and orders but cannot change
 settings or prices.
 """
+
+
+_MANAGING: Final = frozenset({Scope.ORDERS_WRITE, Scope.CUSTOMERS_WRITE})
+_FULFILLING: Final = frozenset({Scope.ORDERS_READ, Scope.ORDERS_FULFIL})
+_CHATTING: Final = frozenset({Scope.CONVERSATIONS_WRITE, Scope.TICKETS_WRITE, Scope.CHANNELS_READ})
+_CHAT_AIDS: Final = frozenset({Scope.DESK_READ, Scope.KNOWLEDGE_READ, Scope.CUSTOMERS_WRITE})
+
+
+def scopes_of(role: Role, preset: Preset | None, rights: Collection[Right]) -> frozenset[Scope]:
+    """Return a member's scopes: those of the role, less what the preset's work does not need."""
+    scopes = ROLE_SCOPES[role]
+    if preset is None:
+        return scopes
+    scopes -= {Scope.ORDERS_WRITE}
+    if preset in PRESETS_WITHOUT_CHATS:
+        scopes -= _CHATTING | _CHAT_AIDS
+    return scopes | (_MANAGING if Right.MANAGE_ORDERS in rights else _FULFILLING)
 
 
 def check_password(password: str) -> str:

@@ -117,11 +117,12 @@ CREATE TRIGGER audit_payment_methods AFTER UPDATE OF payment_settings ON tenants
 FOR EACH ROW EXECUTE FUNCTION audit_row('payment_methods', 'name', 'payment_settings', '*');
 
 CREATE TRIGGER audit_member
-AFTER INSERT OR DELETE OR UPDATE OF name, email, role, team, sees, active, password_hash
+AFTER INSERT OR DELETE OR UPDATE OF name, email, role, team, sees, active, password_hash,
+    preset, rights
 ON memberships
 FOR EACH ROW EXECUTE FUNCTION audit_row(
     'member', 'name',
-    'name email role team sees active',
+    'name email role team sees active preset rights',
     'tenant_id id version created_at available seen_at given_at language');
 
 CREATE TRIGGER audit_api_key
@@ -529,3 +530,46 @@ $$;
 
 CREATE TRIGGER audit_alert_phone AFTER INSERT OR UPDATE OF phone ON alert_preferences
 FOR EACH ROW WHEN (true) EXECUTE FUNCTION audit_alert_phone();
+
+-- The name of the member or key that acts, which each domain event keeps.
+CREATE FUNCTION audit_caller_name() RETURNS text
+LANGUAGE sql STABLE AS $$
+    SELECT nullif(CAST(nullif(convert_from(
+        decode(current_setting('app.actor', true), 'hex'), 'UTF8'), '') AS jsonb)->>'name', '')
+$$;
+
+-- Record the corrections and cancellations that staff make.
+CREATE FUNCTION audit_order() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER
+SET search_path = public, pg_temp SET enable_seqscan = off SET jit = off AS $$
+BEGIN
+    PERFORM audit_write(o.tenant_id, NEW.name, o.id, o.number, jsonb_build_object(
+        'currency', o.currency, 'changes', CASE NEW.name
+            WHEN 'order.corrected' THEN coalesce(NEW.body->'changes', '[]')
+            ELSE '[{"field": "status", "old": "confirmed", "new": "cancelled"}]' END))
+    FROM orders o WHERE o.tenant_id = NEW.tenant_id AND o.id = CAST(NEW.order_key AS uuid)
+      AND o.number IS NOT NULL
+      AND (NEW.caller_name IS NOT NULL OR NEW.body->>'actor' NOT IN ('customer', 'platform'));
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER audit_order AFTER INSERT ON domain_events
+FOR EACH ROW WHEN (NEW.name IN ('order.corrected', 'order.cancelled'))
+EXECUTE FUNCTION audit_order();
+
+-- Erasure clears an order's delivery, and with it the old and new values of its corrections.
+CREATE FUNCTION erase_order_changes() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
+BEGIN
+    UPDATE domain_events SET body = body || '{"changes": []}'
+    WHERE tenant_id = NEW.tenant_id AND order_key = NEW.id::text AND name = 'order.corrected';
+    UPDATE audit_log SET data = data - 'changes'
+    WHERE tenant_id = NEW.tenant_id AND subject_id = NEW.id AND action = 'order.corrected';
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER erase_order_changes AFTER UPDATE OF delivery ON orders
+FOR EACH ROW WHEN (NEW.delivery IS NULL AND NEW.corrected_at IS NOT NULL)
+EXECUTE FUNCTION erase_order_changes();

@@ -12,7 +12,8 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.domain.value_objects.tenants.role import Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Right
+from commerce_agent.infrastructure.persistence.tenants.members import access_fields
 from gateway.application.ports.auth import Account, Membership, Session
 from gateway.domain.entities.second_factor import TwoFactorIsOff
 from gateway.infrastructure.persistence.login_throttle import SqlLoginThrottle
@@ -75,7 +76,7 @@ _SET_LANGUAGE = text(
 _FIND = text(
     """
     SELECT s.user_id, s.tenant_id, s.ends_at, m.name, m.email, m.role, m.team, m.sees,
-           m.language, t.slug, t.name AS tenant_name, t.agent_rights,
+           m.preset, m.rights, m.language, t.slug, t.name AS tenant_name, t.agent_rights,
            coalesce(s.confirmed_until > platform_now(), false) AS is_confirmed,
            t.two_factor_required AND NOT EXISTS (
                SELECT FROM second_factors f
@@ -280,8 +281,7 @@ async def _session(connection: AsyncConnection, digest: bytes) -> Session | None
     return from_row(
         Session,
         row._mapping,
-        role=Role(row.role),
-        sees=Visibility(row.sees),
+        **access_fields(row._mapping),
         tenant_slug=row.slug,
         language=Language(row.language) if row.language else None,
         agent_rights=frozenset(right for right in Right if right in row.agent_rights),

@@ -9,7 +9,6 @@ from fastapi.sse import EventSourceResponse, ServerSentEvent
 from gateway.application.ports.event_stream import StreamCursor
 from gateway.application.services.conversations.live_stream import LiveStream, TransientEvent
 from gateway.crm.dependencies import Service
-from gateway.domain.entities.api_key import Scope
 from gateway.interface.controllers.stream_controller import MAX_STREAM_DURATION, resume_cursor
 from gateway.interface.http.console_session import CurrentSession
 
@@ -27,7 +26,6 @@ async def stream(
     All but the first name the event and the ids that it concerns. The stream ends after ten
     minutes; the page then reconnects.
     """
-    desk.require(Scope.CONVERSATIONS_READ)
     async for event in live.stream_events(
         desk.tenant_id, desk.caller, seen=seen, lasting=MAX_STREAM_DURATION
     ):

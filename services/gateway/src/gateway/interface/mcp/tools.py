@@ -40,7 +40,7 @@ class ShopTools:
             (self.list_customers, Scope.CUSTOMERS_READ),
             (self.get_report, Scope.REPORTS_READ),
             (self.set_stock, Scope.STOCK_WRITE),
-            (self.ship_order, Scope.ORDERS_WRITE),
+            (self.ship_order, Scope.ORDERS_FULFIL),
         ]
 
     async def list_orders(

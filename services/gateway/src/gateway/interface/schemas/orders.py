@@ -545,4 +545,5 @@ class OrderPlacement(RequestBody):
 class TimelineEntryResponse(ResponseBody):
     name: str = Field(description="The event's name, as in webhooks.")
     body: dict[str, Any]
+    caller_name: str | None = Field(default=None, description="The member or key that caused it.")
     occurred_at: datetime

@@ -3,7 +3,9 @@
 from collections.abc import Collection
 
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.events.conversation_events import ParticipantJoined
+from commerce_agent.domain.events.tenant_events import MemberChanged
 from commerce_agent.domain.value_objects.ids import UserId
 from shared.kernel.ids import ConversationId
 
@@ -23,3 +25,17 @@ async def ensure_participant(
                 actor=actor,
             )
         )
+
+
+async def release_assignments(uow: UnitOfWork, event: MemberChanged) -> None:
+    """Return the conversations and tickets of a member whose new preset has none to the queue."""
+    member_id, at = UserId(event.user_id), event.occurred_at
+    if "preset" not in event.fields or (await uow.members.get(member_id)).is_assignable:
+        return
+    for conversation_id in await uow.conversations.ids_of_member(member_id):
+        conversation = await uow.conversations.find(conversation_id)
+        if conversation is not None and conversation.assignee == member_id:
+            conversation.assign(None, conversation.team, actor=PLATFORM, at=at)
+        await uow.participants.leave(conversation_id, member_id)
+    for ticket in await uow.tickets.unsolved_of_member(member_id):
+        ticket.assign(None, actor=PLATFORM, at=at)

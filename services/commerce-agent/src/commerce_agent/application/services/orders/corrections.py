@@ -38,6 +38,7 @@ from commerce_agent.domain.services.orders.corrections import (
     NothingToCorrect,
     OrderNotCorrectable,
     changed_parts,
+    changed_values,
     lapsed_discount,
     require_cod_allowed,
     require_correctable,
@@ -200,7 +201,14 @@ async def _apply(
     await uow.stock.lock(order, after)
     require_cod_allowed(order, after, tenant.payment_settings)
     term = tenant.payment_settings.deposits.term
-    surplus = order.correct(after, changed=tuple(changed), actor=actor, at=at, term=term)
+    surplus = order.correct(
+        after,
+        changed=tuple(changed),
+        actor=actor,
+        at=at,
+        term=term,
+        changes=changed_values(order, after),
+    )
     if (order.lines, order.charges) != (before.lines, before.charges):
         refit_refunds(order)
     await _move_stock(uow, before, order)

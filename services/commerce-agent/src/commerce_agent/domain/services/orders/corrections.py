@@ -6,6 +6,7 @@ The corrected basket is priced on the order's own terms.
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import Any
 
 from commerce_agent.domain.entities.order import MAX_LINES, BadOrder, Order, OrderIncomplete
 from commerce_agent.domain.entities.orders.line import OrderLine
@@ -105,6 +106,32 @@ def _parts(order: Order) -> dict[str, object]:
             delivery.quote.code if delivery.quote else "",
         ),
         "note": order.note,
+    }
+
+
+def changed_values(order: Order, after: Order) -> tuple[dict[str, Any], ...]:
+    """List the old and new values that differ in a corrected copy, as the audit log keeps them."""
+    old, new = _values(order, besides=after), _values(after, besides=order)
+    return tuple({"field": k, "old": old[k], "new": new[k]} for k in old if old[k] != new[k])
+
+
+def _values(order: Order, *, besides: Order) -> dict[str, Any]:
+    delivery = order.delivery
+    assert delivery is not None
+    lines = (each for each in order.lines if each not in besides.lines)
+    return {
+        "recipient": f"{delivery.recipient_name} {delivery.recipient_phone}".strip(),
+        "address": delivery.address,
+        "location": delivery.location and delivery.location.url,
+        "scheduled_at": delivery.scheduled_for and delivery.scheduled_for.isoformat(),
+        "items": [
+            {"name": f"{each.quantity} × {each.label}", "price": each.unit_price.amount}
+            for each in lines
+        ],
+        "courier": delivery.quote and delivery.quote.name,
+        "shipping_fee": sum_of(order.charges, ChargeKind.SHIPPING),
+        "note": order.note,
+        "total": order.total.amount,
     }
 
 

@@ -224,9 +224,9 @@ _RULES: Final[tuple[tuple[Action, Rights, _Rule], ...]] = (
     (Action.RECORD_PAYMENT, Rights.TAKE_CASH, lambda o, f: o.is_payable and not f.is_replaced),
     (Action.REQUEST_PAYMENT, Rights.WRITE, lambda o, _: guards.can_ask_payment(o)),
     (Action.REQUEST_REST, Rights.WRITE, _accepts(lambda o, _: guards.require_rest_due(o))),
-    (Action.PREPARE, Rights.WRITE, _accepts(lambda o, f: o.prepare(at=f.now))),
-    (Action.SHIP, Rights.WRITE, _accepts(lambda o, f: o.ship(at=f.now))),
-    (Action.DELIVER, Rights.WRITE, _accepts(lambda o, f: o.deliver(at=f.now))),
+    (Action.PREPARE, Rights.FULFIL, _accepts(lambda o, f: o.prepare(at=f.now))),
+    (Action.SHIP, Rights.FULFIL, _accepts(lambda o, f: o.ship(at=f.now))),
+    (Action.DELIVER, Rights.FULFIL, _accepts(lambda o, f: o.deliver(at=f.now))),
     (Action.HAND_OVER, Rights.TAKE_CASH, _accepts(lambda o, _: guards.require_cash_due(o))),
     (
         Action.COLLECT_LATER,

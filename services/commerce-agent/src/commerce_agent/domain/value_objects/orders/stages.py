@@ -71,7 +71,9 @@ class Rights(Flag):
     """A caller's rights on orders."""
 
     NONE = 0
-    WRITE = auto()
+    FULFIL = auto()
+    MANAGE = auto()
+    WRITE = FULFIL | MANAGE
     RECORD_MONEY = auto()
     TAKE_CASH = auto()
     CHECK_PROOFS = auto()

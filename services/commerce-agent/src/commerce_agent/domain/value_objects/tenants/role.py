@@ -1,7 +1,8 @@
-"""Staff roles, rights and conversation visibility."""
+"""Staff roles, presets, rights and conversation visibility."""
 
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import Final
 
 from commerce_agent.domain.value_objects.ids import UserId
 from shared.kernel.ids import TenantId
@@ -14,7 +15,7 @@ class Role(StrEnum):
 
 
 class Right(StrEnum):
-    """An action that agents may take only if their shop allows it."""
+    """An action that agents may take only if their shop allows it, to all or to one person."""
 
     REFUND = "refund"
     EXPORT = "export"
@@ -24,10 +25,36 @@ class Right(StrEnum):
     """Record cash for an order, and nothing else that `payments:record` allows."""
     CHECK_PROOFS = "check_proofs"
     """See, approve and reject payment proofs."""
+    MANAGE_ORDERS = "manage_orders"
+    """Make, change, correct and cancel orders, and handle returns."""
 
     @property
     def collects_money(self) -> bool:
         return self in (Right.TAKE_CASH, Right.CHECK_PROOFS)
+
+
+SHOP_RIGHTS: Final = frozenset(Right) - {Right.MANAGE_ORDERS}
+"""The rights that a shop decides for its agents without a preset. They always have the others."""
+
+
+class Preset(StrEnum):
+    """The work of an agent who has rights of their own. One without a preset does all of it."""
+
+    CHAT = "chat"
+    PACKING = "packing"
+    CASHIER = "cashier"
+
+    @property
+    def default_rights(self) -> tuple[Right, ...]:
+        return {
+            Preset.CHAT: (Right.MANAGE_ORDERS,),
+            Preset.PACKING: (),
+            Preset.CASHIER: (Right.MANAGE_ORDERS, Right.TAKE_CASH, Right.CHECK_PROOFS),
+        }[self]
+
+
+PRESETS_WITHOUT_CHATS: Final = (Preset.PACKING, Preset.CASHIER)
+"""Their members see no conversation or ticket, and are given none."""
 
 
 class Visibility(StrEnum):
@@ -47,3 +74,4 @@ class Viewer:
     id: UserId
     team: str
     sees: Visibility
+    preset: Preset | None = None

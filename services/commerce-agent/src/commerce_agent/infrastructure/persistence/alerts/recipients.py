@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.domain.value_objects.tenants.role import Role, Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Preset, Role, Viewer, Visibility
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from shared.channels.capabilities import kinds_with
 from shared.kernel.ids import ChannelId
@@ -19,7 +19,7 @@ from shared.persistence.unit_of_work import Transaction
 
 _RECIPIENTS: Final = text(
     """
-    SELECT m.id, m.name, m.role, m.team, m.sees, m.available, p.muted, t.name AS shop,
+    SELECT m.id, m.name, m.role, m.team, m.sees, m.preset, m.available, p.muted, t.name AS shop,
            CASE WHEN m.role <> 'agent' THEN p.phone END AS phone,
            coalesce(m.language, p.language, t.language) AS language,
            ARRAY(SELECT s.id FROM push_subscriptions s
@@ -79,7 +79,11 @@ async def recipients(tx: Transaction) -> dict[UserId, Recipient]:
             row._mapping,
             role=Role(row.role),
             viewer=Viewer(
-                tenant_id=tx.tenant_id, id=row.id, team=row.team, sees=Visibility(row.sees)
+                tenant_id=tx.tenant_id,
+                id=row.id,
+                team=row.team,
+                sees=Visibility(row.sees),
+                preset=row.preset and Preset(row.preset),
             )
             if row.role == Role.AGENT
             else None,

@@ -18,6 +18,7 @@ from sqlalchemy import (
     and_,
     bindparam,
     exists,
+    false,
     literal_column,
     or_,
     select,
@@ -25,7 +26,11 @@ from sqlalchemy import (
     true,
 )
 
-from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.role import (
+    PRESETS_WITHOUT_CHATS,
+    Viewer,
+    Visibility,
+)
 from commerce_agent.infrastructure.persistence.helpdesk.tables import participants
 from commerce_agent.infrastructure.persistence.tables import conversations
 from commerce_agent.infrastructure.persistence.tenants.members import memberships
@@ -57,6 +62,8 @@ class VisibilityFilter:
     @classmethod
     def by(cls, viewer: Viewer | None) -> "VisibilityFilter":
         """Build the filter for a viewer. ``None`` sees everything."""
+        if viewer is not None and viewer.preset in PRESETS_WITHOUT_CHATS:
+            return cls(false(), {"viewer_tenant": viewer.tenant_id})
         if viewer is None or viewer.sees is Visibility.ALL:
             return EVERYTHING
         values = {"viewer": viewer.id, "viewer_tenant": viewer.tenant_id}

@@ -38,8 +38,9 @@ from commerce_agent.domain.value_objects.conversation_state import (
     ConversationStatus,
     Owner,
 )
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, UserId
 from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
+from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
@@ -251,6 +252,12 @@ class SqlConversationRepository:
             .order_by(conversations.c.owner_since)
         )
         return list(await self._connection.scalars(query))
+
+    async def ids_of_member(self, member_id: UserId) -> list[ConversationId]:
+        member = Viewer(tenant_id=self._tenant_id, id=member_id, team="", sees=Visibility.OWN)
+        query = select(conversations.c.id).filter_by(tenant_id=self._tenant_id)
+        own = VisibilityFilter.by(member).allows(conversations)
+        return list(await self._connection.scalars(query.where(own).order_by(conversations.c.id)))
 
     async def is_simulated(self, customer_id: CustomerId) -> bool:
         return await self._on_all_channels(

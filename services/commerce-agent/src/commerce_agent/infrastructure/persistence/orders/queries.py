@@ -245,7 +245,7 @@ class SqlOrderOverviews(SqlQueries):
     async def timeline(self, tenant_id: TenantId, order_id: OrderId) -> Sequence[TimelineEntry]:
         events = domain_events.c
         query = (
-            select(events.name, events.body, events.occurred_at)
+            select(events.name, events.body, events.occurred_at, events.caller_name)
             .where(
                 events.tenant_id == tenant_id,
                 events.order_key == str(order_id),

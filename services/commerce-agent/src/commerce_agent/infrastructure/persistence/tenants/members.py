@@ -1,6 +1,7 @@
 """SQL storage for a shop's staff members."""
 
 from collections.abc import Sequence
+from typing import Any
 
 from sqlalchemy import (
     Boolean,
@@ -16,7 +17,7 @@ from sqlalchemy import (
     bindparam,
     text,
 )
-from sqlalchemy.dialects.postgresql import UUID
+from sqlalchemy.dialects.postgresql import ARRAY, UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.member import (
@@ -24,9 +25,16 @@ from commerce_agent.domain.entities.member import (
     AlreadyMember,
     Member,
     MemberNotFound,
+    NotAssignable,
 )
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.tenants.role import Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import (
+    PRESETS_WITHOUT_CHATS,
+    Preset,
+    Right,
+    Role,
+    Visibility,
+)
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -46,6 +54,8 @@ memberships = Table(
     Column("role", Text, nullable=False),
     Column("team", Text, nullable=False, server_default=""),
     Column("sees", Text, nullable=False, server_default="all"),
+    Column("preset", Text),
+    Column("rights", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     Column("available", Boolean, nullable=False, server_default=text("true")),
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("password_hash", Text),
@@ -59,6 +69,7 @@ memberships = Table(
     UniqueConstraint("tenant_id", "email"),
     CheckConstraint("role in ('owner', 'admin', 'agent')", name="role"),
     CheckConstraint("sees in ('all', 'team', 'own')", name="sees"),
+    CheckConstraint("preset is null or role = 'agent'", name="preset"),
     Index("ix_memberships_id", "id"),
 )
 """Staff memberships.
@@ -79,13 +90,13 @@ _NEXT_ROUND_ROBIN = text(
     UPDATE memberships SET given_at = platform_now()
     WHERE tenant_id = :tenant AND id = (
         SELECT id FROM memberships
-        WHERE tenant_id = :tenant AND active AND available
+        WHERE tenant_id = :tenant AND active AND available AND coalesce(preset, '') <> ALL(:others)
           AND seen_at > platform_now() - CAST(:online AS interval)
           AND (CAST(:team AS text) IS NULL OR team = :team)
         ORDER BY given_at NULLS FIRST, id LIMIT 1
     ) RETURNING *
     """
-)
+).bindparams(others=[each.value for each in PRESETS_WITHOUT_CHATS])
 
 
 class SqlMemberRepository(OneRowRepository[Member]):
@@ -96,6 +107,8 @@ class SqlMemberRepository(OneRowRepository[Member]):
         member = await self.get(user_id)
         if not member.active:
             raise MemberNotFound
+        if not member.is_assignable:
+            raise NotAssignable
         return member
 
     async def active(self) -> Sequence[Member]:
@@ -122,11 +135,23 @@ def _to_row(member: Member) -> Row:
         but=("language", "seen_at", "given_at", "created_at"),
         role=member.role.value,
         sees=member.sees.value,
+        preset=member.preset and member.preset.value,
+        rights=[each.value for each in member.rights],
     )
 
 
 def to_member(row: RowMapping) -> Member:
-    return from_row(Member, row, role=Role(row["role"]), sees=Visibility(row["sees"]))
+    return from_row(Member, row, **access_fields(row))
+
+
+def access_fields(row: RowMapping) -> dict[str, Any]:
+    """Convert the columns of a membership that decide its access."""
+    return {
+        "role": Role(row["role"]),
+        "sees": Visibility(row["sees"]),
+        "preset": row["preset"] and Preset(row["preset"]),
+        "rights": tuple(each for each in Right if each in row["rights"]),
+    }
 
 
 _MEMBERS = AggregateMapping(

@@ -17,7 +17,7 @@ from commerce_agent.domain.entities.ticket import (
 )
 from commerce_agent.domain.events.ticket_events import TicketEvent
 from commerce_agent.domain.services.sla import SlaClock
-from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, OrderId, TicketId
+from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, OrderId, TicketId, UserId
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED, TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from commerce_agent.infrastructure.persistence.base.identity_map import (
@@ -114,6 +114,9 @@ class SqlTicketRepository:
 
     async def unsolved_of_order(self, order_id: OrderId) -> list[Ticket]:
         return await self._all(tickets.c.order_id == order_id, tickets.c.status.in_(UNSOLVED))
+
+    async def unsolved_of_member(self, member_id: UserId) -> list[Ticket]:
+        return await self._all(tickets.c.assignee == member_id, tickets.c.status.in_(UNSOLVED))
 
     async def resolved_in(self, conversation_id: ConversationId) -> list[Ticket]:
         return await self._all(

@@ -243,7 +243,8 @@ async def _body(tx: Transaction, delivery: Row[Any]) -> bytes:
         )
     params = {"tenant": tx.tenant_id, "event": delivery.event_id}
     event = (await tx.connection.execute(_EVENT, params)).one()
-    return event_body(delivery.type, event.occurred_at, event.body)
+    body = {name: value for name, value in event.body.items() if name != "changes"}  # personal
+    return event_body(delivery.type, event.occurred_at, body)
 
 
 async def _update_endpoint_health(

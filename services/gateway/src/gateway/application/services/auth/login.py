@@ -14,7 +14,14 @@ from pydantic import SecretStr
 
 from commerce_agent.domain.entities.member import BadEmail, email_key
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.domain.value_objects.tenants.role import Right, Role, Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.role import (
+    PRESETS_WITHOUT_CHATS,
+    SHOP_RIGHTS,
+    Right,
+    Role,
+    Viewer,
+    Visibility,
+)
 from gateway.application.ports.auth import Account, LoginAttempt, Membership, Session, Sessions
 from gateway.application.services.auth.one_time_codes import OneTimeCodes
 from gateway.application.services.auth.passwords import Passwords
@@ -319,21 +326,28 @@ def _log_failure(attempt: LoginAttempt, code: str) -> None:
 
 
 def caller_of(session: Session) -> Caller:
-    """Build a `Caller` with the scopes of the member's role and an agent's restrictions."""
-    sees_all = session.role is not Role.AGENT or session.sees is Visibility.ALL
-    denied = frozenset(Right) - session.agent_rights if session.role is Role.AGENT else frozenset()
+    """Build a `Caller` with the member's scopes, rights and visibility, for every interface."""
+    is_limited = session.sees is not Visibility.ALL or session.preset in PRESETS_WITHOUT_CHATS
+    is_agent = session.role is Role.AGENT
+    denied = SHOP_RIGHTS - session.agent_rights
+    if session.preset:
+        denied = frozenset(Right).difference(session.rights)
     me = Viewer(
-        tenant_id=session.tenant_id, id=session.user_id, team=session.team, sees=session.sees
+        tenant_id=session.tenant_id,
+        id=session.user_id,
+        team=session.team,
+        sees=session.sees,
+        preset=session.preset,
     )
     return Caller(
         key_id=session.user_id,
         name=session.name,
         tenant_id=session.tenant_id,
         tenant_slug=session.tenant_slug,
-        scopes=staff.ROLE_SCOPES[session.role],
+        scopes=staff.scopes_of(session.role, session.preset, session.rights),
         member_id=session.user_id,
-        viewer=None if sees_all else me,
-        denied_rights=denied,
+        viewer=me if is_agent and is_limited else None,
+        denied_rights=denied if is_agent else frozenset(),
         is_confirmed=session.is_confirmed,
         must_set_up_two_factor=session.must_set_up_two_factor,
     )

@@ -1,7 +1,7 @@
 """Invitations and password resets, both by a one-time link."""
 
 import secrets
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final
@@ -11,6 +11,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.member import (
     BadEmail,
     Member,
+    checked_rights,
     email_key,
     is_mailable,
     normalize_email,
@@ -18,7 +19,7 @@ from commerce_agent.domain.entities.member import (
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.domain.value_objects.tenants.role import Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Preset, Right, Role, Visibility
 from gateway.application.ports.auth import PasswordLinkStore, Sessions
 from gateway.application.services.auth.staff import (
     StaffService,
@@ -87,6 +88,8 @@ class PasswordLinks:
         role: Role,
         team: str = "",
         sees: Visibility = Visibility.ALL,
+        preset: Preset | None = None,
+        rights: Collection[Right] | None = None,
         by: Caller,
     ) -> IssuedLink:
         """Add a member without a password, and issue the link by which they choose one.
@@ -95,7 +98,7 @@ class PasswordLinks:
             BadEmail, BadText, AlreadyMember, OwnersOnly, GrantExceedsCaller, ConfirmationRequired:
                 nobody is added.
         """
-        check_may_grant(by, role)
+        check_may_grant(by, role, preset, checked_rights(role, preset, rights))
         unusable = await self.staff.passwords.hash(secrets.token_urlsafe(32))
         user_id = await self.staff.accounts.ensure(normalize_email(email), unusable)
         async with self.staff.uow(tenant_id) as uow:
@@ -108,6 +111,8 @@ class PasswordLinks:
                 role=role,
                 team=team,
                 sees=sees,
+                preset=preset,
+                rights=rights,
                 at=await uow.now(),
             )
             uow.members.add(member)
@@ -133,7 +138,7 @@ class PasswordLinks:
                 check_may_reset_password(by, member_id)
             if not member.active:
                 raise MemberInactive
-            check_may_grant(by, member.role)
+            check_may_grant(by, member.role, member.preset, member.rights)
             await self.links(uow.tx).revoke(member_id)
             purpose = LinkPurpose.INVITATION if member.is_invited else LinkPurpose.RESET
             link = await self._issue(uow, member, purpose, by)

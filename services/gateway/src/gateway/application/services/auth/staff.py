@@ -1,21 +1,27 @@
 """Management of a shop's staff members and their passwords."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.member import LastOwner, Member, email_key, normalize_email
+from commerce_agent.domain.entities.member import (
+    LastOwner,
+    Member,
+    checked_rights,
+    email_key,
+    normalize_email,
+)
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.tenants.role import Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Preset, Right, Role, Visibility
 from gateway.application.ports.auth import Accounts
 from gateway.application.services.auth.passwords import Passwords
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.domain.entities.staff import (
-    ROLE_SCOPES,
     CurrentPasswordRequired,
     OwnersOnly,
     check_password,
+    scopes_of,
 )
 from shared.kernel.ids import TenantId
 
@@ -50,16 +56,18 @@ class StaffService:
         role: Role,
         team: str = "",
         sees: Visibility = Visibility.ALL,
+        preset: Preset | None = None,
+        rights: Collection[Right] | None = None,
         by: Caller | None = None,
     ) -> Member:
         """Add a member. The password is valid for this shop only.
 
         Raises:
-            BadEmail, BadPassword, BadText: a field is invalid.
+            BadEmail, BadPassword, BadText, BadRights: a field is invalid.
             OwnersOnly, GrantExceedsCaller, ConfirmationRequired: see `check_may_grant`.
             TenantNotFound, AlreadyMember: the shop is unknown, or the person is already a member.
         """
-        check_may_grant(by, role)
+        check_may_grant(by, role, preset, checked_rights(role, preset, rights))
         hashed = await self.passwords.hash(check_password(password))
         user_id = await self.accounts.ensure(normalize_email(email), hashed)
         async with self.uow(tenant_id) as uow:
@@ -73,6 +81,8 @@ class StaffService:
                 role=role,
                 team=team,
                 sees=sees,
+                preset=preset,
+                rights=rights,
                 password_hash=hashed,
                 at=at,
             )
@@ -92,13 +102,16 @@ class StaffService:
         available: bool | None = None,
         active: bool | None = None,
         password: str | None = None,
+        preset: Preset | None = None,
+        rights: Collection[Right] | None = None,
+        drop_preset: bool = False,
         by: Caller | None = None,
     ) -> Member:
         """Update the given fields. ``active=False`` or a new password ends the member's sessions.
 
         Raises:
             MemberNotFound, LastOwner, OwnersOnly, BadText, BadPassword, CurrentPasswordRequired,
-            GrantExceedsCaller, ConfirmationRequired: nothing is changed.
+            BadRights, GrantExceedsCaller, ConfirmationRequired: nothing is changed.
         """
         hashed = None
         if password is not None:
@@ -117,13 +130,16 @@ class StaffService:
                 sees=sees,
                 available=available,
                 active=active,
+                preset=preset,
+                drop_preset=drop_preset,
+                rights=rights,
             )
             if before.is_owner and not member.is_owner:
                 if owners <= 1:
                     raise LastOwner
                 check_may_grant(by, Role.OWNER)
             if hashed is not None or _gains_access(before, member):
-                check_may_grant(by, member.role)
+                check_may_grant(by, member.role, member.preset, member.rights)
             if hashed is not None:
                 member.set_password(hashed, at=await uow.now())
             await uow.commit()
@@ -150,9 +166,7 @@ class StaffService:
             tenant = await uow.tenants.get(tenant_id)
             rights = frozenset(r for r in Right if changes.get(r, r in tenant.agent_rights))
             if granted := rights - tenant.agent_rights:
-                check_may_grant(by, Role.AGENT)
-            if by is not None and any(right.collects_money for right in granted):
-                by.require_may_grant([Scope.PAYMENTS_RECORD])
+                check_may_grant(by, Role.AGENT, rights=granted)
             tenant.set_agent_rights(rights, at=await uow.now())
             await uow.commit()
         self.on_change()
@@ -176,6 +190,8 @@ def _gains_access(before: Member, after: Member) -> bool:
         return True
     if after.role is not before.role:
         return before.role is Role.AGENT or after.role is Role.OWNER
+    if after.preset is not before.preset or not set(after.rights) <= set(before.rights):
+        return True
     if after.role is not Role.AGENT or before.sees is Visibility.ALL:
         return False
     return after.sees is not Visibility.OWN and (after.sees, after.team) != (
@@ -184,14 +200,17 @@ def _gains_access(before: Member, after: Member) -> bool:
     )
 
 
-def check_may_grant(by: Caller | None, role: Role) -> None:
-    """Check that the caller may give somebody this role, or the way into an account that has it.
+def check_may_grant(
+    by: Caller | None, role: Role, preset: Preset | None = None, rights: Collection[Right] = ()
+) -> None:
+    """Check that the caller may give somebody this access, or the way into an account with it.
 
     Raises `OwnersOnly`, and the errors of `Caller.require_may_grant`.
     """
     check_only_owners(by, role)
     if by is not None:
-        by.require_may_grant(ROLE_SCOPES[role])
+        money = {Scope.PAYMENTS_RECORD for each in rights if each.collects_money}
+        by.require_may_grant(scopes_of(role, preset, rights) | money)
 
 
 def check_may_reset_password(by: Caller | None, user_id: UserId) -> None:

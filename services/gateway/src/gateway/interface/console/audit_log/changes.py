@@ -1,5 +1,6 @@
 """The old and new values of an audit log entry, as people read them."""
 
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
@@ -22,11 +23,11 @@ from gateway.interface.i18n.translations import _, current_language
 _MONEY_FIELDS: Final = frozenset(
     {"price", "amount", "amount_off", "max_discount", "min_spend", "shipping_fee", "limit"}
     | {"fee", "fee_per_kg", "flat_fee", "service_fee", "free_from", "spent"}
-    | {"cash_rounding", "min_total", "round_to", "sale_price"}
+    | {"cash_rounding", "min_total", "round_to", "sale_price", "total"}
 )
 _CODED_FIELDS: Final = frozenset(
     {"role", "sees", "status", "methods", "agent_rights", "outside", "over_budget", "language"}
-    | {"tone", "collection", "kind"}
+    | {"tone", "collection", "kind", "rights", "work"}
 )
 _SECONDS_IN: Final = {
     **dict.fromkeys(("delay_seconds", "timeout_seconds"), 1),
@@ -57,14 +58,25 @@ def change_lines(
     values = _Formatter(entry.details.get("currency", currency), zone, rates)
     lines = []
     for change in entry.changes:
-        parts = change.field.split(".")
+        is_work = change.field == "preset" and entry.kind == "member"  # a model has a preset too
+        field = "work" if is_work else change.field
+        parts = field.split(".")
         name = next((each for each in parts if each in (*_SECONDS_IN, "cost_rates")), parts[-1])
         old, new = values.format(name, change.old), values.format(name, change.new)
         if not change.hidden and name != "qris_image":
-            lines.append(ChangeLine(_label(change.field), old, new))
+            lines.append(ChangeLine(_label(field), old, new))
         elif entry.action.endswith(".updated"):
-            lines.append(ChangeLine(_label(change.field), "", _("Changed (not shown)")))
+            lines.append(ChangeLine(_label(field), "", _("Changed (not shown)")))
     return lines
+
+
+def order_change_lines(
+    changes: Iterable[Mapping[str, Any]], currency: str, zone: ZoneInfo
+) -> list[ChangeLine]:
+    """List the ``changes`` of an order's event."""
+    text = _Formatter(currency, zone, None).format
+    rows = ((each["field"], each["old"], each["new"]) for each in changes)
+    return [ChangeLine(_label(name), text(name, old), text(name, new)) for name, old, new in rows]
 
 
 def _label(field: str) -> str:

@@ -15,6 +15,7 @@ CATEGORIES: Final = {
     AuditCategory.SETTINGS: N_("Settings"),
     AuditCategory.PRICES: N_("Prices"),
     AuditCategory.DISCOUNTS: N_("Vouchers and discounts"),
+    AuditCategory.ORDERS: N_("Orders"),
     AuditCategory.PAYMENTS: N_("Payments and refunds"),
     AuditCategory.DATA: N_("Exports, erasures and consent"),
 }
@@ -25,6 +26,8 @@ ACTIONS: Final = {
     "two_factor.disabled": N_("%(actor)s turned off two-step sign-in for %(name)s."),
     "recovery_code.used": N_("A recovery code of %(name)s was used."),
     "recovery_code.renewed": N_("%(name)s made new recovery codes."),
+    "order.corrected": N_("%(actor)s corrected order %(name)s."),
+    "order.cancelled": N_("%(actor)s cancelled order %(name)s."),
     "payment.recorded": N_("%(actor)s recorded a payment of %(amount)s for order %(name)s."),
     "payment.reversed": N_("%(actor)s reversed a payment of %(amount)s for order %(name)s."),
     "refund.requested": N_("%(actor)s requested a refund of %(amount)s for order %(name)s."),

@@ -197,7 +197,9 @@ class InboxPage:
         if only in (None, "panel-customer"):
             values["customer"] = await self._customers.get(tenant_id, customer_id)
         if only in (None, "panel-team"):
-            values["members"] = [each for each in await self._staff.list(tenant_id) if each.active]
+            values["members"] = [
+                each for each in await self._staff.list(tenant_id) if each.is_assignable
+            ]
             values["participants"] = await self._conversations.participants(
                 tenant_id, conversation.id
             )

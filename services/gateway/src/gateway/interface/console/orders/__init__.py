@@ -16,6 +16,7 @@ routers = (
     pages.router,
     new_order.router,
     actions.router,
+    actions.fulfilment_router,
     corrections.router,
     deposits.router,
     recording.router,

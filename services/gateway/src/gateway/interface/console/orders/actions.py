@@ -19,6 +19,7 @@ from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
 router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)
+fulfilment_router = console_router(router.prefix, Scope.ORDERS_FULFIL)
 
 
 class ShipForm(FormModel):
@@ -31,18 +32,18 @@ class CancelForm(FormModel):
     keep_deposit: bool = False
 
 
-@router.post("/prepare")
+@fulfilment_router.post("/prepare")
 async def prepare(view: CurrentView, order_id: OrderId) -> Response:
     await view.orders.prepare(view.tenant_id, order_id)
     return done(_("The order is being prepared."))
 
 
-@router.get("/ship")
+@fulfilment_router.get("/ship")
 async def ship_dialog(view: CurrentView, order_id: OrderId) -> Response:
     return await order_dialog(view, "ship", order_id)
 
 
-@router.post("/ship")
+@fulfilment_router.post("/ship")
 async def ship(view: CurrentView, order_id: OrderId, form: Annotated[ShipForm, Form()]) -> Response:
     with errors_on("tracking", BadText):
         order = await view.orders.ship(view.tenant_id, order_id, tracking=form.tracking)
@@ -51,7 +52,7 @@ async def ship(view: CurrentView, order_id: OrderId, form: Annotated[ShipForm, F
     return done(_("The order is shipped."))
 
 
-@router.post("/deliver")
+@fulfilment_router.post("/deliver")
 async def deliver(view: CurrentView, order_id: OrderId) -> Response:
     await view.orders.deliver(view.tenant_id, order_id)
     return done(_("The order is completed."))

@@ -33,7 +33,7 @@ from shared.kernel import limits
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
-router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)
+router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_READ)
 files_router = console_router("/console/payments/proofs")
 
 
@@ -182,6 +182,7 @@ async def hand_over(view: CurrentView, order_id: OrderId) -> Response:
 
 @router.get("/return")
 async def return_dialog(view: CurrentView, order_id: OrderId) -> Response:
+    view.require(Scope.ORDERS_WRITE)
     return await order_dialog(view, "return", order_id)
 
 
@@ -189,6 +190,7 @@ async def return_dialog(view: CurrentView, order_id: OrderId) -> Response:
 async def take_back(
     view: CurrentView, order_id: OrderId, form: Annotated[CancelForm, Form()]
 ) -> Response:
+    view.require(Scope.ORDERS_WRITE)
     if form.keep_deposit:
         view.require(Scope.PAYMENTS_RECORD)
     with errors_on("reason", BadText):

@@ -28,6 +28,7 @@ from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
+from gateway.interface.console.audit_log.changes import order_change_lines
 from gateway.interface.console.downloads import TranslatedFiles
 from gateway.interface.console.forms import Search
 from gateway.interface.console.orders.actions import visible_chat
@@ -163,6 +164,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         requested_products=await products_of(view, requested),
         replacement=replacement,
         timeline=timeline,
+        order_change_lines=order_change_lines,
         may_refund=view.caller.has_right(Right.REFUND),
         can_reverse=can_reverse,
         **await booking_panel(view, order),

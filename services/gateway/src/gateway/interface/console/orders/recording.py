@@ -35,7 +35,7 @@ from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
 
-router = console_router("/console/orders", Scope.ORDERS_WRITE)
+router = console_router("/console/orders", Scope.ORDERS_READ)
 
 _MAX_ORDERS: Final = 100
 _LIKELY_FEE_PERCENT: Final = 25

@@ -1,6 +1,6 @@
 """The team page: members, invitations, password links, rights and two-step sign-in."""
 
-from typing import Annotated, Final
+from typing import Annotated, Any, Final
 from urllib.parse import quote
 
 from fastapi import Form, Response
@@ -8,7 +8,7 @@ from pydantic import Field
 
 from commerce_agent.domain.entities.member import AlreadyMember, BadEmail, Member
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.tenants.role import Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import Preset, Right, Role, Visibility
 from gateway.application.services.auth.password_links import IssuedLink
 from gateway.application.services.auth.staff import StaffService
 from gateway.application.services.auth.two_factor import TwoFactor
@@ -23,8 +23,11 @@ from shared.kernel import limits
 router = console_router("/console/settings/team", Scope.MEMBERS_WRITE, fresh=True)
 
 ROLES: Final = {
+    Preset.CHAT: (N_("Chats"), N_("Answers chats and tickets, and manages orders.")),
+    Preset.PACKING: (N_("Packing"), N_("Packs and ships. Sees no chats and changes no order.")),
+    Preset.CASHIER: (N_("Cashier"), N_("Manages orders, takes cash and checks proofs. No chats.")),
     Role.AGENT: (
-        N_("Staff member"),
+        N_("All daily work"),
         N_(
             "Answers chats, handles orders and tickets, and sets stock. Sees every customer with "
             "their number and spending, and every order with its payments. Sees no reports or "
@@ -43,6 +46,7 @@ ROLES: Final = {
         N_("Also manages other owners, passwords and API keys, and reads the audit log."),
     ),
 }
+"""The choices of one question, so a preset stands for the role ``agent`` with that preset."""
 VISIBILITIES: Final = {
     Visibility.ALL: N_("All chats"),
     Visibility.TEAM: N_("Their team's chats and unassigned ones"),
@@ -52,9 +56,19 @@ VISIBILITIES: Final = {
 
 class MemberForm(FormModel):
     name: str = Field(min_length=1, max_length=limits.MEMBER_NAME)
-    role: Role = Role.AGENT
+    role: Role | Preset = Role.AGENT
     team: str = Field(default="", max_length=limits.TEAM)
     sees: Visibility = Visibility.ALL
+    rights: list[Right] = Field(default=[], max_length=len(Right))
+    rights_of: Preset | None = None
+    """The preset whose rights the form showed. Another one starts with its default rights."""
+
+    def arguments(self) -> dict[str, Any]:
+        values = self.model_dump(exclude={"rights", "rights_of"})
+        if isinstance(self.role, Role):
+            return values
+        rights = self.rights if self.rights_of is self.role else None
+        return values | {"role": Role.AGENT, "preset": self.role, "rights": rights}
 
 
 class InvitationForm(MemberForm):
@@ -107,7 +121,7 @@ async def invitation_dialog(view: CurrentView) -> Response:
 @router.post("")
 async def invite(view: CurrentView, form: Annotated[InvitationForm, Form()]) -> Response:
     with errors_on("email", BadEmail, AlreadyMember):
-        link = await view.password_links.invite(view.tenant_id, **dict(form), by=view.caller)
+        link = await view.password_links.invite(view.tenant_id, **form.arguments(), by=view.caller)
     return _link_dialog(view, link)
 
 
@@ -120,7 +134,9 @@ async def member_dialog(view: CurrentView, member_id: UserId) -> Response:
 async def update_member(
     view: CurrentView, member_id: UserId, form: Annotated[MemberForm, Form()]
 ) -> Response:
-    member = await view.staff.change(view.tenant_id, member_id, **dict(form), by=view.caller)
+    member = await view.staff.change(
+        view.tenant_id, member_id, **form.arguments(), drop_preset=True, by=view.caller
+    )
     is_self = member_id == view.caller.member_id
     if is_self and member.role is Role.AGENT:
         return done(_("Saved"), go_to="/console/settings")

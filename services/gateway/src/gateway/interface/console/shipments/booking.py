@@ -35,7 +35,7 @@ from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 
-router = console_router("/console/packing", Scope.ORDERS_WRITE)
+router = console_router("/console/packing", Scope.ORDERS_FULFIL)
 
 
 class BookingForm(SelectionForm):

@@ -75,7 +75,7 @@ async def pick_list_page(
 async def prepare(
     view: CurrentView, form: Annotated[SelectionForm, Form()], packing: Service[PackingService]
 ) -> Response:
-    view.require(Scope.ORDERS_WRITE)
+    view.require(Scope.ORDERS_FULFIL)
     outcomes = await packing.prepare(view.tenant_id, form.order_ids)
     return report(view, outcomes, _("Being prepared: %(count)s.", count=len(outcomes)))
 
@@ -84,7 +84,7 @@ async def prepare(
 async def ship(
     view: CurrentView, form: Annotated[SelectionForm, Form()], packing: Service[PackingService]
 ) -> Response:
-    view.require(Scope.ORDERS_WRITE)
+    view.require(Scope.ORDERS_FULFIL)
     outcomes = await packing.ship(view.tenant_id, form.order_ids)
     return report(
         view, outcomes, _("Shipped or ready for pick-up: %(count)s.", count=len(outcomes))

@@ -34,7 +34,7 @@ from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.media.conversion import normalize_image
 
-router = console_router("/console", Scope.ORDERS_WRITE)
+router = console_router("/console", Scope.ORDERS_FULFIL)
 
 
 class TrackingForm(FormModel):

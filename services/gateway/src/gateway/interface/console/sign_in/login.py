@@ -1,10 +1,13 @@
 """The console's sign-in and sign-out routes."""
 
+from typing import Annotated
 from urllib.parse import parse_qs, quote
 
-from fastapi import APIRouter, Request
+from fastapi import APIRouter, Depends, Request
 from starlette.responses import RedirectResponse, Response
 
+from commerce_agent.domain.value_objects.tenants.role import Preset
+from gateway.application.ports.auth import Session
 from gateway.application.services.auth.login import SignedIn
 from gateway.domain.entities.second_factor import CodeRequired, SignInExpired, WrongLoginCode
 from gateway.domain.entities.staff import NoShop, PasswordNotSet, TooManyLogins, WrongLogin
@@ -22,11 +25,25 @@ from shared.kernel.demo import DEMO_SLUGS
 router = APIRouter(include_in_schema=False)
 
 HOME = "/console/inbox"
+_INSTEAD_OF_INBOX = {Preset.PACKING: "/console/packing", Preset.CASHIER: "/console/orders"}
+
+
+def start_page(session: Session | None, wanted: str | None = None) -> str:
+    """Return the page that a member asked for, or else the one on which their work is."""
+    own = _INSTEAD_OF_INBOX.get(session.preset) if session and session.preset else None
+    return own if own and (wanted or HOME).startswith(HOME) else wanted or HOME
+
+
+async def _find_session(request: Request) -> Session | None:
+    token = request.cookies.get(console_session.cookie_name(request))
+    return await Services(request).login.session(token)
 
 
 @router.get("/console", dependencies=PUBLIC)
-async def console_home() -> Response:
-    return RedirectResponse(HOME, status_code=303)
+async def console_home(
+    session: Annotated[Session | None, Depends(_find_session)] = None,
+) -> Response:
+    return RedirectResponse(start_page(session), status_code=303)
 
 
 @router.get(console_session.LOGIN, dependencies=PUBLIC)
@@ -63,7 +80,8 @@ async def sign_in(request: Request) -> Response:
             )
         response.status_code = 429 if isinstance(error, TooManyLogins) else 403
         return response
-    response = RedirectResponse(console_session.return_path(request) or HOME, status_code=303)
+    target = start_page(signed_in.session, console_session.return_path(request))
+    response = RedirectResponse(target, status_code=303)
     if console_session.RETURN_COOKIE in request.cookies:
         response.delete_cookie(console_session.RETURN_COOKIE)
     seconds = (signed_in.session.ends_at - utc_now()).total_seconds()

@@ -8,7 +8,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.domain.entities.password_link import LinkExpired
 from gateway.domain.entities.second_factor import CodeRequired
 from gateway.domain.entities.staff import BadPassword, NoShop, TooManyLogins, WrongLogin
-from gateway.interface.console.sign_in.login import HOME, check_origin, read_form
+from gateway.interface.console.sign_in.login import check_origin, read_form, start_page
 from gateway.interface.console.view import Services
 from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.console_session import (
@@ -75,7 +75,7 @@ async def join(request: Request, token: str) -> Response:
         )
     except (CodeRequired, TooManyLogins, WrongLogin, NoShop):
         return RedirectResponse(f"{LOGIN}?shop={quote(slug)}&password_changed=true", 303)
-    response = RedirectResponse(HOME, status_code=303)
+    response = RedirectResponse(start_page(signed_in.session), status_code=303)
     seconds = (signed_in.session.ends_at - utc_now()).total_seconds()
     set_session_cookie(request, response, signed_in.token, int(seconds))
     return response

@@ -52,6 +52,7 @@ router = APIRouter(
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
+Packer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_FULFIL))]
 
 
 @router.post("", response_model=OrderResponse)
@@ -286,7 +287,7 @@ async def cancel_order(
 
 
 @router.post("/{order_id}/prepare", response_model=OrderResponse, responses=errors(409))
-async def prepare_order(order_id: OrderId, tenant: Writer, orders: Service[OrderService]) -> Order:
+async def prepare_order(order_id: OrderId, tenant: Packer, orders: Service[OrderService]) -> Order:
     """Mark an order as being prepared.
 
     Returns 409 `illegal_order_transition` if the order's status does not allow it.
@@ -296,7 +297,7 @@ async def prepare_order(order_id: OrderId, tenant: Writer, orders: Service[Order
 
 @router.post("/{order_id}/ship", response_model=OrderResponse, responses=errors(409))
 async def ship_order(
-    order_id: OrderId, body: Shipment, tenant: Writer, orders: Service[OrderService]
+    order_id: OrderId, body: Shipment, tenant: Packer, orders: Service[OrderService]
 ) -> Order:
     """Mark an order as shipped.
 
@@ -308,7 +309,7 @@ async def ship_order(
 
 
 @router.post("/{order_id}/deliver", response_model=OrderResponse, responses=errors(409))
-async def deliver_order(order_id: OrderId, tenant: Writer, orders: Service[OrderService]) -> Order:
+async def deliver_order(order_id: OrderId, tenant: Packer, orders: Service[OrderService]) -> Order:
     """Mark an order as delivered.
 
     Returns 409 `illegal_order_transition` if the order's status does not allow it.

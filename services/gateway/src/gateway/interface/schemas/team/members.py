@@ -6,7 +6,13 @@ from typing import Annotated
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.tenants.role import Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import (
+    SHOP_RIGHTS,
+    Preset,
+    Right,
+    Role,
+    Visibility,
+)
 from gateway.domain.entities.staff import MIN_PASSWORD_LENGTH
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
@@ -14,6 +20,10 @@ from shared.kernel import limits
 Name = Annotated[str, Field(min_length=1, max_length=limits.MEMBER_NAME)]
 Password = Annotated[str, Field(min_length=MIN_PASSWORD_LENGTH, max_length=limits.PASSWORD)]
 Team = Annotated[str, Field(max_length=limits.TEAM)]
+OwnRights = Annotated[
+    list[Right] | None,
+    Field(max_length=len(Right), description="Needs a preset, and replaces its default rights."),
+]
 
 
 class MemberResponse(ResponseBody):
@@ -23,6 +33,8 @@ class MemberResponse(ResponseBody):
     role: Role
     team: str
     sees: Visibility
+    preset: Preset | None = None
+    rights: list[Right] = Field(default=[], description="Empty without a preset.")
     available: bool
     active: bool
     has_password: bool = Field(
@@ -51,6 +63,8 @@ class MemberCreate(RequestBody):
     role: Role = Role.AGENT
     team: Team = ""
     sees: Visibility = Visibility.ALL
+    preset: Preset | None = None
+    rights: OwnRights = None
 
 
 class MemberUpdate(RequestBody):
@@ -58,6 +72,8 @@ class MemberUpdate(RequestBody):
     role: Role | None = None
     team: Team | None = None
     sees: Visibility | None = None
+    preset: Preset | None = Field(default=None, description="`null` removes the preset.")
+    rights: OwnRights = None
     available: bool | None = None
     active: bool | None = Field(default=None, description="An inactive member cannot sign in.")
     password: Password | None = Field(
@@ -66,7 +82,7 @@ class MemberUpdate(RequestBody):
 
 
 class AgentRightsResponse(ResponseBody):
-    """What members with the role `agent` may do."""
+    """What members with the role `agent` and no preset may do."""
 
     refund: bool
     export: bool
@@ -76,7 +92,7 @@ class AgentRightsResponse(ResponseBody):
 
     @classmethod
     def of(cls, rights: frozenset[Right]) -> "AgentRightsResponse":
-        return cls(**{right.value: right in rights for right in Right})
+        return cls(**{right.value: right in rights for right in SHOP_RIGHTS})
 
 
 class AgentRightsUpdate(RequestBody):
@@ -98,6 +114,8 @@ class InvitationCreate(RequestBody):
     role: Role = Role.AGENT
     team: Team = ""
     sees: Visibility = Visibility.ALL
+    preset: Preset | None = None
+    rights: OwnRights = None
 
 
 class PasswordLinkResponse(ResponseBody):

@@ -48,8 +48,10 @@ class OrderRoute(ApiRoute):
 async def order_responses(orders: Sequence[Order]) -> list[OrderResponse]:
     """Build the responses of one shop's orders, with one transaction for all."""
     rights, facts = Rights.NONE, {each.id: OrderFacts(now=utc_now()) for each in orders}
+    shows_words = True
     if orders and (request := _REQUEST.get()):
-        rights = request.scope["state"]["caller"].order_rights
+        caller = request.scope["state"]["caller"]
+        rights, shows_words = caller.order_rights, caller.may_read_requests
         # The route may have committed a change, which an error would make its caller repeat.
         with suppress(Unavailable):
             facts |= await get_container(request).order_overviews.facts(orders[0].tenant_id, orders)
@@ -59,6 +61,8 @@ async def order_responses(orders: Sequence[Order]) -> list[OrderResponse]:
         progress = progress_of(order, rights, facts[order.id])
         response.stage, response.next_step = progress.stage, progress.next_step
         response.actions = list(progress.actions)
+        if response.waiting_request and not shows_words:
+            response.waiting_request.words = ""
         responses.append(response)
     return responses
 

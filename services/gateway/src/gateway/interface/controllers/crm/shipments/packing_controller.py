@@ -27,7 +27,7 @@ router = APIRouter(
 )
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
-Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_FULFIL))]
 
 
 class OrderSelection(common.RequestBody):

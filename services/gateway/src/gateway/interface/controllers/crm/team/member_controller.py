@@ -75,6 +75,7 @@ async def update_member(
     `active: false` or a new `password` ends their sessions and streams. Returns 403 `owners_only`
     for a change that only an owner may make, 403 `current_password_required` for your own password,
     and 409 `last_owner` if the shop would have no owner left. A change that gives access is checked
-    as adding a member is.
+    as adding a member is. Returns 422 `bad_rights` if role, preset and rights do not fit.
     """
-    return await staff.change(tenant, user_id, **body.changes(), by=caller)
+    drops = "preset" in body.model_fields_set and body.preset is None
+    return await staff.change(tenant, user_id, **body.changes(), drop_preset=drops, by=caller)

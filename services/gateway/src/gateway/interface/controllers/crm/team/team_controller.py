@@ -44,7 +44,7 @@ Owner = Annotated[TenantId, Depends(PathTenant(Scope.ALL))]
 
 @router.get("/agent-rights")
 async def get_agent_rights(tenant: Reader, staff: Service[StaffService]) -> AgentRightsResponse:
-    """Get what the shop allows members with the role `agent`."""
+    """Get what the shop allows members with the role `agent` and no preset."""
     return AgentRightsResponse.of(await staff.agent_rights(tenant))
 
 
@@ -55,7 +55,7 @@ async def update_agent_rights(
     staff: Service[StaffService],
     caller: AddedCaller = None,
 ) -> AgentRightsResponse:
-    """Grant or withdraw rights of agents. The change applies within ten seconds.
+    """Grant or withdraw rights of agents without a preset. The change applies within ten seconds.
 
     Returns 403 `grant_exceeds_caller` if the caller grants a right but lacks an agent's scopes.
     """
