@@ -2,7 +2,6 @@
 
 import html
 import re
-from fnmatch import fnmatchcase
 from pathlib import Path
 
 import fastapi.routing
@@ -16,7 +15,7 @@ from shared.kernel.errors import Invalid
 from shared.kernel.ids import new_id
 from tests.support import rows
 from tests.support.gateway.app import a_member
-from tests.support.gateway.console import BROWSER, console_member
+from tests.support.gateway.console import BROWSER, console_member, text_of
 from tests.support.gateway.mcp import connected
 from tests.support.gateway.packing import PackingShop
 from tests.support.gateway.packing import packing_api as packing_api
@@ -26,16 +25,13 @@ pytestmark = pytest.mark.slow
 EXPECTED = Path(__file__).with_name("preset_routes.txt")
 TOOLS = {"list_orders", "get_order", "list_products", "set_stock", "ship_order"}
 ID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}")
+BODIES = {"POST /console/expenses": {"category": "other", "method": "cash", "amount": "1000"}}
+"""For a route whose check depends on its form."""
 
 
-def expected_presets(route: str) -> set[str]:
-    """Return the presets of the first line that matches. An undeclared route is closed."""
-    for line in EXPECTED.read_text().splitlines():
-        if line and not line.startswith("#"):
-            presets, pattern = line.split(maxsplit=1)
-            if fnmatchcase(route, pattern):
-                return set(Preset) if presets == "all" else set(presets.split(",")) - {"none"}
-    return set()
+def expected_presets() -> dict[str, str]:
+    lines = (each for each in EXPECTED.read_text().splitlines() if not each.startswith("#"))
+    return {route: presets for presets, route in (each.split(maxsplit=1) for each in lines)}
 
 
 class Unusable:
@@ -70,7 +66,7 @@ async def test_each_route_admits_the_declared_presets(http, gateway_db, shop, wi
     members = {
         each: await console_member(gateway_db, shop, "agent", preset=each) for each in Preset
     }
-    wrong = []
+    expected, wrong = expected_presets(), []
     for method, path in routes:
         route = f"{method} " + re.sub(
             r"\{[^}]+\}", "{}", path.replace("/v1/crm/tenants/{tenant_id}", "~")
@@ -81,12 +77,15 @@ async def test_each_route_admits_the_declared_presets(http, gateway_db, shop, wi
         admitted = set()
         for preset, (_, headers) in members.items():
             bearer = {"authorization": headers["cookie"].replace("session=", "Bearer ")}
-            response = await http.request(method, url, headers=headers | bearer)
+            response = await http.request(
+                method, url, headers=headers | bearer, data=BODIES.get(route)
+            )
             assert response.status_code != 401 or "webhook" in path, route
             if response.status_code != 403:
                 admitted.add(preset)
-        if admitted != expected_presets(route):
-            wrong.append(f"{','.join(sorted(admitted)) or 'none'} {route}")
+        found = "all" if admitted == set(Preset) else ",".join(sorted(admitted)) or "none"
+        if found != expected.get(route, "none"):
+            wrong.append(f"{found} {route}")
 
     assert len(routes) > 600
     assert not wrong, f"if this is meant, declare it in {EXPECTED.name}:\n" + "\n".join(wrong)
@@ -112,13 +111,14 @@ async def test_no_link_is_forbidden_and_only_chat_staff_find_a_chats_text(
             shop.id,
             shop.channel_id,
             order["customer_id"],
-            address=f"62812{len(order['id'])}{order['number'][-4:]}@c.us",
+            address=f"62812{order['number'][-4:]}@c.us",
         )
         await rows.an_inbound(gateway_db, chat, body="rahasia")
     for step in ("ship", "deliver"):
         await packing_api.must("POST", f"/orders/{sent['id']}/{step}", {})
-    line = {"line_id": sent["lines"][0]["id"], "quantity": 1, "reason": "damaged"}
-    await packing_api.must("POST", "/returns", {"order_id": sent["id"], "items": [line]})
+    line = {"line_id": sent["lines"][0]["id"], "quantity": 1, "reason": "defective"}
+    line["note"] = "kata pelanggan"
+    made = await packing_api.must("POST", "/returns", {"order_id": sent["id"], "items": [line]})
     _, member = await console_member(gateway_db, shop, "agent", preset=preset)
     start = ("home", "search?q=Sari", "returns", "payments", f"orders/{sent['id']}")
     queue, visited, forbidden, quoting = [(f"/console/{each}", "") for each in start], set(), [], []
@@ -135,6 +135,13 @@ async def test_no_link_is_forbidden_and_only_chat_staff_find_a_chats_text(
         links = re.findall(r'(?:href|hx-get)="(/console/[^"#]*)', response.text)
         queue += [(html.unescape(each), url) for each in links if each.count("&") < 1]
 
+    _, session = await a_member(gateway_db, shop, preset=preset)
+    for url, headers in (
+        (f"/console/returns/{made['id']}", member),
+        (f"{packing_api.base}/returns/{made['id']}", session),
+        (f"{packing_api.base}/returns", session),
+    ):
+        assert ("kata pelanggan" in await text_of(http, url, headers)) is (preset != "packing")
     assert len(visited) > 15
     assert forbidden == []
     assert bool(quoting) is (preset == "chat"), quoting

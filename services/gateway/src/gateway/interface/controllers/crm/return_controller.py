@@ -1,6 +1,6 @@
 """Routes for returns and exchanges, from the request to the refund or the replacement."""
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from functools import partial
 from typing import Annotated
 
@@ -12,7 +12,7 @@ from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId, ReturnId
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from gateway.application.services.conversations.attachments import NoSuchFile
-from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
+from gateway.crm.dependencies import AddedCaller, CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -60,6 +60,7 @@ async def list_returns(
     customer_id: CustomerId | None = None,
     limit: Limit = 50,
     cursor: Cursor = None,
+    caller: AddedCaller = None,
 ) -> PageOf[ReturnResponse]:
     """List returns, newest first. `order_id` is their order or their replacement."""
     page = await queries.list(
@@ -70,7 +71,9 @@ async def list_returns(
         limit=limit,
         cursor=cursor,
     )
-    return page_of(page, lambda each: ReturnResponse.model_validate(each.order_return))
+    return page_of(
+        page, lambda each: ReturnResponse.model_validate(_shown(each.order_return, caller))
+    )
 
 
 @router.post("", status_code=201, response_model=ReturnResponse, responses=errors(409))
@@ -114,12 +117,22 @@ async def list_returnable_units(
 
 @router.get("/{return_id}", response_model=ReturnResponse)
 async def get_return(
-    return_id: ReturnId, tenant: Reader, queries: Service[ReturnQueries], response: Response
+    return_id: ReturnId,
+    tenant: Reader,
+    queries: Service[ReturnQueries],
+    response: Response,
+    caller: AddedCaller = None,
 ) -> Return:
     """Get a return."""
     found = await queries.get(tenant, return_id)
     set_etag(response, found.version)
-    return found
+    return _shown(found, caller)
+
+
+def _shown(found: Return, caller: Caller | None) -> Return:
+    if caller is None or caller.may_read_requests:
+        return found
+    return replace(found, lines=tuple(replace(each, note="") for each in found.lines))
 
 
 @router.get(
