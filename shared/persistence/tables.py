@@ -234,6 +234,8 @@ ACTIVITY = (
 )
 """The events that staff see in a conversation's timeline."""
 
+_CALLER_NAME = """nullif(nullif(convert_from(
+    decode(current_setting('app.actor', true), 'hex'), 'UTF8'), '')::jsonb->>'name', '')"""
 domain_events = Table(
     "domain_events",
     metadata,
@@ -244,7 +246,7 @@ domain_events = Table(
     Column("version", SmallInteger, nullable=False),
     Column("body", JSONB, nullable=False),
     timestamp_column("occurred_at", required=True),
-    Column("caller_name", Text, server_default=text("audit_caller_name()")),
+    Column("caller_name", Text, server_default=text(_CALLER_NAME)),
     # under row-level security ``->>`` cannot use an index, because it is not leakproof
     Column("conversation_key", Text, Computed("body ->> 'conversation_id'", persisted=True)),
     Column("order_key", Text, Computed("body ->> 'order_id'", persisted=True)),

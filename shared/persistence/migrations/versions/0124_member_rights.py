@@ -17,11 +17,6 @@ _STATEMENTS = (
     ADD CONSTRAINT ck_memberships_preset CHECK (preset is null or role = 'agent')""",
     _AUDIT_MEMBER.format(columns=", preset, rights", shown=" preset rights"),
     "ALTER TABLE domain_events ADD caller_name text",
-    """CREATE FUNCTION audit_caller_name() RETURNS text
-LANGUAGE sql STABLE AS $$
-    SELECT nullif(CAST(nullif(convert_from(
-        decode(current_setting('app.actor', true), 'hex'), 'UTF8'), '') AS jsonb)->>'name', '')
-$$""",
     """CREATE FUNCTION audit_order() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER
 SET search_path = public, pg_temp SET enable_seqscan = off SET jit = off AS $$
@@ -52,7 +47,8 @@ $$""",
     """CREATE TRIGGER erase_order_changes AFTER UPDATE OF delivery ON orders
 FOR EACH ROW WHEN (NEW.delivery IS NULL AND NEW.corrected_at IS NOT NULL)
 EXECUTE FUNCTION erase_order_changes()""",
-    "ALTER TABLE domain_events ALTER caller_name SET DEFAULT audit_caller_name()",
+    """ALTER TABLE domain_events ALTER caller_name SET DEFAULT nullif(nullif(convert_from(
+    decode(current_setting('app.actor', true), 'hex'), 'UTF8'), '')::jsonb->>'name', '')""",
 )
 
 
@@ -63,6 +59,6 @@ def upgrade() -> None:
 
 def downgrade() -> None:
     op.execute("ALTER TABLE domain_events DROP caller_name")
-    op.execute("DROP FUNCTION audit_caller_name, audit_order, erase_order_changes CASCADE")
+    op.execute("DROP FUNCTION audit_order, erase_order_changes CASCADE")
     op.execute(_AUDIT_MEMBER.format(columns="", shown=""))
     op.execute("ALTER TABLE memberships DROP preset, DROP rights")

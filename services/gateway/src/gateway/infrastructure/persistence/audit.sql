@@ -531,13 +531,6 @@ $$;
 CREATE TRIGGER audit_alert_phone AFTER INSERT OR UPDATE OF phone ON alert_preferences
 FOR EACH ROW WHEN (true) EXECUTE FUNCTION audit_alert_phone();
 
--- The name of the member or key that acts, which each domain event keeps.
-CREATE FUNCTION audit_caller_name() RETURNS text
-LANGUAGE sql STABLE AS $$
-    SELECT nullif(CAST(nullif(convert_from(
-        decode(current_setting('app.actor', true), 'hex'), 'UTF8'), '') AS jsonb)->>'name', '')
-$$;
-
 -- Record the corrections and cancellations that staff make.
 CREATE FUNCTION audit_order() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER
