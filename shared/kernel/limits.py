@@ -123,6 +123,7 @@ BOARD_COLUMNS = 5
 KNOWLEDGE_TITLE = 300
 KNOWLEDGE_TEXT = 300_000  # about 100 pages
 KNOWLEDGE_QUERY = 1000
+SPARE_BUDGET_PERCENT = 80  # tests and lost-sale reviews leave the rest of a day's to customers
 AI_TEST_MESSAGES = 12  # more replies in a row would be handed over as a loop
 
 # Messages that the shop prepares

@@ -242,9 +242,10 @@ class _Worker:
 
     async def _handle_in_background(self, claim: Claim, route: Route) -> str:
         """Give the task's slot back and wait for a background slot, first come, first served."""
-        same = (claim.tenant_id, claim.kind)  # long tasks of one kind must not hold up another
-        held = sum((each.tenant_id, each.kind) == same for each in self._background)
-        if held >= BACKGROUND_SLOTS_PER_TENANT:
+        # long tasks of one kind must not hold up another
+        held = [each.tenant_id for each in self._background if each.kind == claim.kind]
+        own = held.count(claim.tenant_id)
+        if own >= BACKGROUND_SLOTS_PER_TENANT or len(held) == route.most_at_once:
             delay = timedelta(seconds=0.5) + delay_while_unavailable(claim.age / 2, None, self._rng)
             await self._settle(lambda: self._queue.set_aside(claim, delay=delay))
             return "postponed"

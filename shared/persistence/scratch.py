@@ -2,16 +2,18 @@
 
 PostgreSQL looks for a table among the session's temporary ones first, so the usual SQL runs
 unchanged. The session is read-only, which forbids writing and locking rows of any other table.
+Advisory locks are still shared with other sessions.
 """
 
 from collections.abc import AsyncIterator, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from typing import Any, Final
 
 from sqlalchemy import event
 
+from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database, commit, connection, make_engine
+from shared.persistence.database import Database, commit, connection, fetch_autocommit, make_engine
 from shared.persistence.driver.connection import driver_of
 
 _WITH_DEPENDENTS: Final = """
@@ -41,13 +43,17 @@ async def scratch_database(
     database = Database(engine)
     try:
         settings = f"SET TRANSACTION READ WRITE; SET LOCAL app.tenant = '{tenant_id}'"
-        async with connection(engine, settings) as opened:
-            run = driver_of(opened).run
-            for name in {*copied, *(row[0] for row in await run(_WITH_DEPENDENTS, [empty]))}:
+        dependents = await fetch_autocommit(engine, _WITH_DEPENDENTS, [empty])
+        for name in {*copied, *(row[0] for row in dependents)}:
+            # one transaction each, so that it holds few locks and cannot deadlock with a migration
+            async with connection(engine, settings) as opened:
+                run = driver_of(opened).run
                 await run(f"CREATE TEMP TABLE {name} (LIKE public.{name} INCLUDING ALL)", ())
-            for name in copied:
-                await run(f"INSERT INTO pg_temp.{name} TABLE public.{name}", ())
-            await commit(opened)
+                if name in copied:
+                    await run(f"INSERT INTO pg_temp.{name} TABLE public.{name}", ())
+                await commit(opened)
         yield database
     finally:
+        with suppress(Unavailable):  # a pooler may give this session to another client
+            await fetch_autocommit(engine, "DISCARD ALL", ())
         await database.close()

@@ -40,9 +40,11 @@ async def every_row(shop):
     return sorted(row[0] for row in await database.fetch(" UNION ALL ".join(queries), shop.id))
 
 
-async def another_model(shop, llm):
+async def another_model(shop, llm, **more):
     body = {"provider": "openai_compatible", "model": "other", "base_url": llm.openai_url}
-    await shop.stack.call("PUT", "/v1/llm-configs/other", body | {"api_key": "k"}, key=shop.key)
+    await shop.stack.call(
+        "PUT", "/v1/llm-configs/other", body | {"api_key": "k"} | more, key=shop.key
+    )
 
 
 async def test_the_starters_pass_in_a_paused_shop_and_leave_only_their_cost(stack, llm, waha):
@@ -120,6 +122,23 @@ async def test_unsaved_settings_are_compared_with_the_saved_ones(stack, llm):
     assert cli.stdout.splitlines()[-1].split() == ["passed", "2", "of", "2", "0", "of", "2"]
 
 
+async def test_a_trial_gets_no_credit_for_a_fallback_and_no_outdated_baseline(stack, llm):
+    llm.rule = seller
+    shop = await stack.a_shop("cadang", llm=llm, products=PRODUCTS)
+    await only_tests(shop, PRICE)
+    assert verdicts(await run_tests(shop)) == [("passed", "")]
+    await shop.call("PUT", "/ai/behaviour", {"persona": "Kamu Sari."})
+    async with FakeLlm(lambda _: Fault(401)) as broken:
+        await another_model(shop, broken, fallbacks=[f"fake-{llm.port}"])
+        assert verdicts(await run_tests(shop, model="other")) == [("no_verdict", "other_model")]
+
+    await shop.call("PUT", "/ai/behaviour", {"persona": "Kamu Budi."})
+    llm.rule = worse_seller
+    [result] = (await run_tests(shop, persona="Kamu Ani."))["results"]
+
+    assert (result["before"]["verdict"], result["is_worse"]) == ("failed", False)
+
+
 async def test_a_test_without_a_verdict_names_the_cause(stack, llm):
     offline = await stack.a_shop("luring", products=PRODUCTS)
     await only_tests(offline, PRICE)
@@ -146,7 +165,11 @@ async def test_a_test_without_a_verdict_names_the_cause(stack, llm):
     llm.rule = seller
     await shop.call("PUT", "/reply-check", {"llm_config_name": None})
     assert verdicts(await run_tests(shop)) == [("no_verdict", "no_checker")]
-    await stack.call("PUT", "/v1/llm-budget", {"tokens_per_day": 1}, key=shop.key)
+    used = await stack.database.fetchval(
+        "SELECT tokens FROM llm_usage WHERE tenant_id = $1", shop.id
+    )
+    a_tenth_left = {"tokens_per_day": used * 10 // 9}
+    await stack.call("PUT", "/v1/llm-budget", a_tenth_left, key=shop.key)
     calls = len(llm.requests)
     assert verdicts(await run_tests(shop)) == [("no_verdict", "llm_budget_spent")]
     assert len(llm.requests) == calls

@@ -122,7 +122,9 @@ def open_shop(
                     agent,
                     gateways,
                     servers,
-                    reasons=partial(ask_lost_reason, BudgetedModel(work.database, models, caller)),
+                    reasons=partial(
+                        ask_lost_reason, BudgetedModel(work.database, models, caller, is_spare=True)
+                    ),
                     **(resources or {}),
                 ),
                 agent=ScriptedAgent(),

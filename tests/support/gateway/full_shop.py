@@ -304,7 +304,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         *(shop.id, ids["entry"], ids["conversation"]),
     )
     await gateway_db.execute(
-        "WITH run AS (INSERT INTO ai_test_runs VALUES ($1, $2, NULL, '{}', false))"
+        "WITH run AS (INSERT INTO ai_test_runs VALUES ($1, $2, NULL, '{}', '{}'))"
         " INSERT INTO ai_tests VALUES"
         " ($1, $2, $3, '{rahasia}', '{\"words\": \"rahasia\"}', NULL, false, false)",
         *(shop.id, ids["entry"], ids["conversation"]),

@@ -76,7 +76,6 @@ from commerce_agent.application.services.whatsapp_templates import WhatsAppTempl
 from commerce_agent.application.tasks import (
     INDEX_IMAGES_TASK,
     NUMBER_CHECK_TASK,
-    REVIEW_TASK,
     TEMPLATE_SYNC_TASK,
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
@@ -121,9 +120,9 @@ from commerce_agent.infrastructure.whatsapp_cloud import (
     MetaTemplateCatalog,
 )
 from commerce_agent.interface.handlers.routes import (
-    ai_test_routes,
     broadcast_routes,
     shipment_routes,
+    spare_routes,
     staff_routes,
     task_routes,
 )
@@ -288,8 +287,7 @@ def assemble(
         | broadcast_routes(BroadcastRunner(uow, rng), SqlUnitOfWork.joining)
         | shipment_routes(shipments, SqlUnitOfWork.joining)
         | {INDEX_IMAGES_TASK: Route(handle=matcher.handle, is_background=True)}
-        | {REVIEW_TASK: Route(handle=review.handle, is_background=True)}
-        | (ai_test_routes(ai_tests, SqlUnitOfWork.joining) if ai_tests else {})
+        | spare_routes(review, ai_tests, SqlUnitOfWork.joining)
         | {TEMPLATE_SYNC_TASK: Route(handle=templates.handle)}
         | {NUMBER_CHECK_TASK: Route(handle=NumberMonitor(uow, GraphCloudNumbers(graph)).handle)}
         | task_routes(
@@ -405,10 +403,11 @@ async def _open_agent(
                 yield _turns(settings, uow, agent, cache).handle
 
         tests = AiTestService(uow, SqlConversationQueries(database), SqlProductQueries(database))
-        player = AiTestPlayer(database, models, settings.llm, model_settings, test_turns)
+        player = AiTestPlayer(database, models.caller, model_settings, test_turns)
         runner = AiTestRunner(tests, player.play)
         model = BudgetedModel(database, model_settings, models.caller)
-        yield agent, ModelReceiptReader(model), partial(ask_lost_reason, model), runner
+        spare = BudgetedModel(database, model_settings, models.caller, is_spare=True)
+        yield agent, ModelReceiptReader(model), partial(ask_lost_reason, spare), runner
 
 
 def shop_agent(

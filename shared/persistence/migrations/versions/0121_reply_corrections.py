@@ -9,8 +9,9 @@ _TENANT = "tenant_id = nullif(current_setting('app.tenant', true), '')::uuid"
 _STATEMENTS = f"""
 ALTER TABLE turns ADD COLUMN reason text, ADD COLUMN summary text;
 ALTER TABLE knowledge_entries ADD COLUMN is_correction boolean DEFAULT false NOT NULL,
+    ADD COLUMN in_every_turn boolean DEFAULT false NOT NULL,
     ADD COLUMN wordings text DEFAULT '' NOT NULL;
-CREATE INDEX ix_knowledge_entries_corrections ON knowledge_entries (tenant_id) WHERE is_correction;
+CREATE INDEX ix_knowledge_entries_corrections ON knowledge_entries (tenant_id) WHERE in_every_turn;
 CREATE TABLE reply_corrections (
     tenant_id uuid NOT NULL, conversation_id uuid NOT NULL, id uuid NOT NULL, body jsonb NOT NULL,
     CONSTRAINT pk_reply_corrections PRIMARY KEY (tenant_id, conversation_id, id),
@@ -31,5 +32,7 @@ def upgrade() -> None:
 
 def downgrade() -> None:
     op.execute("DROP TABLE reply_corrections")
-    op.execute("ALTER TABLE knowledge_entries DROP COLUMN is_correction, DROP COLUMN wordings")
+    op.execute(
+        "ALTER TABLE knowledge_entries DROP is_correction, DROP in_every_turn, DROP wordings"
+    )
     op.execute("ALTER TABLE turns DROP COLUMN reason, DROP COLUMN summary")

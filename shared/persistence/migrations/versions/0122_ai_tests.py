@@ -23,7 +23,7 @@ TABLES = {
         id uuid NOT NULL,
         model text,
         profile jsonb NOT NULL,
-        fills_baselines boolean NOT NULL,
+        replaces jsonb,
         CONSTRAINT pk_ai_test_runs PRIMARY KEY (tenant_id, id)
     """,
     "ai_test_results": """

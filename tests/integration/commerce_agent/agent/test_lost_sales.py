@@ -91,18 +91,15 @@ async def test_the_model_gives_a_quiet_chat_one_reason_once(a_shop):
         ]
         assert await shop.env.db.fetchval("SELECT other_tokens FROM llm_usage") == 309
         assert await shop.env.container.sweeper.review_quiet_chats() == 0
-        await shop.hears("makasih")
-        assert await shop.review() == [("price", "", 0)]
 
 
-async def test_only_a_later_day_can_explain_an_abandoned_basket(a_shop):
+async def test_the_reason_is_decided_again_when_she_writes_again(a_shop):
     async with a_shop() as shop:
         await shop.fills_basket()
         assert await shop.review('{"reason": "none"}') == [("other", "", 84_000)]
-        await shop.hears("bentar ya")
-        assert await shop.review() == [("other", "", 84_000)]
+        await shop.hears("ongkirnya berat")
+        assert await shop.review('{"reason": "shipping_cost"}') == [("shipping_cost", "", 84_000)]
 
-        await shop.wait(14 * HOUR)
         await shop.hears("mahal. ga jadi deh")
 
         assert await shop.review(PRICE) == [("price", "", 84_000)]
@@ -112,7 +109,7 @@ async def test_code_decides_from_searches_stock_orders_and_waiting(a_shop):
     async with a_shop() as shop:
         db = shop.env.db
         await shop.hears("ada xylofon?", search(" Xylofon"))
-        assert await shop.review() == [("not_sold_here", "xylofon", 0)]
+        assert await shop.review(TimeoutError()) == [("not_sold_here", "xylofon", 0)]
 
         await shop.wait(2 * DAY)
         await db.execute("UPDATE variants SET on_hand = 0")
@@ -123,6 +120,20 @@ async def test_code_decides_from_searches_stock_orders_and_waiting(a_shop):
         hand_over = asks(("hand_over_to_human", {"reason": "Grosir", "summary": "100 stoples"}))
         await shop.hears("kastengel 100 bisa?", search("kastengel"), hand_over, reply=None)
         assert (await shop.review())[0] == ("no_answer", "", 0)
+
+
+async def test_code_finds_the_sold_out_size_of_a_product_that_has_others(a_shop):
+    async with a_shop() as shop:
+        gone, *_ = await shop.env.db.fetch(
+            "SELECT v.id, p.name, v.name AS size FROM variants v"
+            " JOIN products p ON p.id = v.product_id"
+            " WHERE (SELECT count(*) FROM variants WHERE product_id = p.id) > 1 ORDER BY 2, 3"
+        )
+        await shop.env.db.execute("UPDATE variants SET on_hand = 0 WHERE id = $1", gone["id"])
+        await shop.hears(f"ada {gone['name']}?", search(gone["name"]))
+        await shop.hears(f"yang {gone['size']} ada?")
+
+        assert await shop.review() == [("sold_out", f"{gone['name']} {gone['size']}", 0)]
 
 
 async def test_a_placed_order_is_lost_only_once_it_has_expired(a_shop):
@@ -168,6 +179,8 @@ async def test_code_accepts_only_a_known_reason_and_item(a_shop, completion, exp
         "UPDATE tenants SET llm_config_name = 'offline'",
         "UPDATE tenants SET ai_paused_at = now()",
         "INSERT INTO llm_budgets (tenant_id, tokens_per_day) SELECT id, 1 FROM tenants",
+        """WITH used AS (UPDATE llm_usage SET tokens = 800 RETURNING tenant_id)
+           INSERT INTO llm_budgets (tenant_id, tokens_per_day) SELECT tenant_id, 1000 FROM used""",
     ],
 )
 async def test_without_a_model_the_reason_is_other(a_shop, statement):
@@ -184,6 +197,9 @@ async def test_small_talk_order_questions_and_test_chats_are_no_lost_sales(a_sho
         status = asks(("get_order_status", {}))
         await shop.hears("tiramisuku mana?", search("tiramisu"), status, chat="62811222@c.us")
         assert await shop.review() == []
+
+        await shop.hears("ada parkir?", search("parkir"), chat="62811333@c.us")
+        assert await shop.review('{"reason": "none"}') == []
 
         await shop.declines()
         await shop.env.db.execute("UPDATE channels SET kind = 'simulator', is_test = true")
@@ -227,4 +243,5 @@ async def test_a_merge_keeps_the_lost_sale(a_shop):
         await shop.hears("ini aku", chat=lid, alternate=CUSTOMER)
 
         assert await shop.env.count("conversations") == 1
-        assert await shop.review() == [("price", "", 0)]
+        assert await shop.env.count("lost_sales") == 1
+        assert await shop.review(PRICE) == [("price", "", 0)]

@@ -151,7 +151,7 @@ class Shop:
         await self.new("lost_sales", at=now, reason="other", item=word, basket=0, **here)
         test = {"messages": (word,), "expected": said, "baseline": said, "is_starter": False}
         test_id = await self.new("ai_tests", is_deleted=False, **test, **here)
-        run_id = await self.new("ai_test_runs", profile={}, fills_baselines=False)
+        run_id = await self.new("ai_test_runs", profile={})
         await self.add("ai_test_results", run_id=run_id, test_id=test_id, outcome=said, before=said)
         correction = {"id": str(new_id()), "text": word, "kind": "instruction"}
         await self.new("reply_corrections", body=correction, **here)

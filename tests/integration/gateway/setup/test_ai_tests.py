@@ -9,6 +9,7 @@ import pytest_asyncio
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.application.services.customers.merge import merge_customers
 from commerce_agent.domain.entities.ai_test import Ending
+from commerce_agent.infrastructure.persistence.ai_tests import MAX_RUNS
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -160,6 +161,23 @@ async def test_a_tried_persona_is_saved_only_when_she_says_so(http, api, owner):
 
     saved = (await api("GET", "/ai/behaviour")).json()
     assert (saved["persona"], saved["instructions"]) == ("Kamu Sari.", ["Tanpa emoji"])
+
+
+async def test_a_trial_is_her_own_and_never_overwrites_later_changes(http, api, chat, owner):
+    await api("POST", "/ai/tests", {"conversation_id": str(chat[0].id)})
+    operators = (await api("POST", "/ai/test-runs", {"persona": "Budi"})).json()
+    assert "Not saved yet" not in await text_of(http, PAGE, owner)
+    await http.post("/console/ai/try", data={"instructions": "Tanpa emoji"}, headers=owner)
+    for _ in range(MAX_RUNS):
+        await api("POST", "/ai/test-runs", {"persona": "Budi"})
+    assert (await api("GET", f"/ai/test-runs/{operators['id']}")).is_success
+    [save] = re.findall(rf'"({PAGE}/runs/[^"]+/save)"', await text_of(http, PAGE, owner))
+
+    await api("PUT", "/ai/behaviour", {"instructions": ["Panggil Kak."]})
+
+    assert "Not saved yet" not in await text_of(http, PAGE, owner)
+    assert (await http.post(save, headers=owner)).status_code == 404
+    assert (await api("GET", "/ai/behaviour")).json()["instructions"] == ["Panggil Kak."]
 
 
 async def test_another_model_waits_for_her_decision(

@@ -3,12 +3,17 @@
 import pytest
 from sqlalchemy import text
 
+from commerce_agent.domain.entities.ai_test import AiTestRun
+from commerce_agent.infrastructure.ai_tests.chat import scratch_chat
 from shared.persistence.database import DatabaseUnavailable, open_database
 from shared.persistence.scratch import scratch_database
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
 
 RENAME = "UPDATE tenants SET name = 'Coba' RETURNING name"
+HIDDEN = """
+XXX
+"""
 
 
 async def test_only_private_tables_can_be_written_and_only_on_their_connection(test_database):
@@ -34,3 +39,16 @@ async def test_only_private_tables_can_be_written_and_only_on_their_connection(t
             await run(RENAME)
 
     assert not await test_database.fetch("SELECT FROM tenants WHERE name = 'Coba'")
+
+
+async def test_each_table_that_an_ai_test_hides_is_a_decision(test_database):
+    """A new foreign key can hide a table that turns read. List that one in ``_COPIED``."""
+    tenant = await rows.a_tenant(test_database)
+    private = text("SELECT relname FROM pg_class WHERE relpersistence = 't' AND relkind = 'r'")
+
+    async with (
+        open_database(test_database.settings) as real,
+        scratch_chat(real, tenant, AiTestRun()) as chat,
+        Transaction(chat.database, tenant) as tx,
+    ):
+        assert " ".join(sorted(await tx.connection.scalars(private))) == " ".join(HIDDEN.split())

@@ -475,10 +475,11 @@ async def test_outcomes_are_counted(shop: Shop) -> None:
 
 
 @pytest.mark.parametrize(
-    ("tenants", "running"), [(1, BACKGROUND_SLOTS_PER_TENANT), (20, BACKGROUND_SLOTS)]
+    ("tenants", "most", "running"),
+    [(1, None, BACKGROUND_SLOTS_PER_TENANT), (20, None, BACKGROUND_SLOTS), (3, 2, 2)],
 )
 async def test_background_work_leaves_the_slots_to_other_work(
-    shop: Shop, tenants: int, running: int
+    shop: Shop, tenants: int, most: int | None, running: int
 ) -> None:
     may_end, started = asyncio.Event(), list[str]()
 
@@ -490,7 +491,8 @@ async def test_background_work_leaves_the_slots_to_other_work(
     for tenant in [TENANT, *(TenantId(new_id()) for _ in range(tenants - 1))]:
         for number in range(5):
             shop.put(f"{tenant} {number}", tenant=tenant, kind="read")
-    routes = {"read": Route(handle=read, is_background=True), **brew(shop.handler())}
+    route = Route(handle=read, is_background=True, most_at_once=most)
+    routes = {"read": route, **brew(shop.handler())}
 
     async with shop.open(routes):
         await until(lambda: len(started) >= running)

@@ -27,6 +27,10 @@ OLD = {"title": "Boleh bawa hewan?", "text": "Hewan dilarang masuk."}
 RIGHT = "Boleh, asal di teras."
 
 
+def look_up(query):
+    return asks(("search_knowledge", {"query": query}))
+
+
 @dataclass
 class Cafe:
     env: Any
@@ -178,7 +182,7 @@ async def test_without_a_model_it_is_knowledge_that_is_saved_once_and_revised(ca
     revised = await cafe.correct(wrong, "Motor Rp2.000.")
     assert revised["entry_id"] == first["entry_id"]
     assert await cafe.entries() == [
-        ("parkir motor berapa?", "Motor Rp2.000."),
+        ("Motor Rp2.000.", "Motor Rp2.000."),
         ("Parkir", "Gratis."),
     ]
 
@@ -186,16 +190,44 @@ async def test_without_a_model_it_is_knowledge_that_is_saved_once_and_revised(ca
     [test] = [each for each in tests if each["messages"] == ["parkir motor berapa?"]]
     assert "Motor Rp2.000." in json.dumps(test)
 
-    await cafe.turn("naruh motor kena biaya ga", "Motor Rp2.000, Kak.")
+    await cafe.turn("naruh motor kena biaya ga", look_up("biaya parkir"), "Motor Rp2.000, Kak.")
     assert (await cafe.env.bubbles())[-1] == "Motor Rp2.000, Kak."
     await cafe.rest("DELETE", f"/knowledge/{first['entry_id']}")
     assert (await cafe.correct(wrong, "Motor Rp2.000."))["entry_id"] != first["entry_id"]
 
 
+async def test_no_other_customers_turn_gets_her_words(cafe):
+    asked = "Saya Sari Dewi, lagi hamil, boleh bawa kucing?"
+    await cafe.correct(await cafe.turn(asked, "Tidak."), RIGHT)
+    await cafe.env.db.execute("UPDATE messages SET body = 'halo'")
+
+    await cafe.turn("kucing boleh?", look_up("boleh bawa kucing"), RIGHT)
+
+    assert RIGHT in cafe.model.calls[-1][-1].text
+    assert "Sari Dewi" not in cafe.model.calls[-1][-1].text
+    assert "overrides other passages" not in cafe.prompt()
+    assert await cafe.entries() == [(RIGHT, RIGHT)]
+
+
+async def test_an_amount_that_no_model_judged_is_no_fact_of_every_turn(cafe):
+    fee, safe = "Ongkir ke Bandung Rp10.000", "Saya cek dulu, Kak."
+    url = f"/console/inbox/{await cafe.turn('kirim ke bandung?', 'Bisa.')}/correction"
+    dialog = await cafe.http.post(url, data={"text": fee}, headers=await cafe.member())
+    assert "Saved as knowledge." in dialog.text
+    assert "changed at the product or in the settings" in dialog.text
+    judged = await cafe.correct(await cafe.turn("antar?", "Ya."), "Bisa.", title="Bisa diantar?")
+    edited = await cafe.rest("PATCH", f"/knowledge/{judged['entry_id']}", {"text": fee})
+    assert edited.is_success
+
+    await cafe.turn("ongkirnya?", fee, safe)
+
+    assert (await cafe.env.bubbles())[-1] == safe
+
+
 async def test_among_many_corrections_a_turn_gets_those_about_its_message(cafe):
-    await cafe.correct(await cafe.turn("ada musala?", "Tidak."), "Musala di lantai dua.")
-    for topic in ("wifi", "toilet", "colokan"):
-        await cafe.correct(await cafe.turn(f"ada {topic}?", "Tidak."), f"{topic} " * 110)
+    texts = {each: f"{each} " * 110 for each in ("wifi", "toilet", "colokan")}
+    for topic, text in ({"musala": "Musala di lantai dua."} | texts).items():
+        await cafe.correct(await cafe.turn(f"ada {topic}?", "Tidak."), text, title=f"{topic}?")
 
     await cafe.turn("musalanya di mana", "Di lantai dua.")
 
@@ -236,16 +268,19 @@ async def test_no_correction_makes_the_check_accept_a_price_or_stock(cafe):
     for message, text, kind in (
         (first, "harganya 50rb", "price"),
         (second, "lagi promo jadi 50rb", "price"),
-        (first, "sudah habis", "stock"),
     ):
         saved = await cafe.correct(message, text, kind="knowledge")
         assert (saved["kind"], saved["product_id"]) == (kind, str(product)), text
     cafe.judgements.clear()
+    saved = await cafe.correct(first, "sudah habis", kind="stock")
+    assert (saved["kind"], saved["product_id"]) == ("stock", str(product))
     assert (await cafe.correct(first, "langsung buat saja", kind="consent"))["kind"] == "consent"
+    assert await cafe.env.count("ai_tests", "NOT is_starter") == 0
     assert await cafe.entries() == []
 
+    await cafe.correct(first, "Vietnamese Coffee habis")  # without a model it is saved
     for draft in ("Vietnamese Coffee lagi promo jadi Rp50.000.", "Vietnamese Coffee habis, Kak."):
-        await cafe.turn("vietnamese coffee gimana?", draft, true)
+        await cafe.turn("vietnamese coffee gimana?", look_up("vietnamese coffee"), draft, true)
         assert (await cafe.env.bubbles())[-1] == true
     url, form = f"/console/inbox/{first}/correction", {"text": "harganya 50rb"}
     dialog = await cafe.http.post(url, data=form, headers=await cafe.member())
@@ -265,7 +300,7 @@ async def test_a_staff_reply_is_saved_unless_it_has_one_customers_details(cafe):
     refused = await cafe.http.post(url, data=form, headers=owner)
     assert "an order number" in field_errors(refused)["text"]
     await cafe.correct(general)
-    assert await cafe.entries() == [("bisa reservasi? wa", "Bisa, lewat chat ini.")]
+    assert await cafe.entries() == [("Bisa, lewat chat ini.",) * 2]
 
 
 async def test_a_correction_needs_the_rights_a_reply_and_a_text(cafe):
@@ -316,5 +351,5 @@ async def test_an_owner_corrects_a_reply_in_three_taps_on_a_phone(cafe, test_dat
         await page.get_by_role("dialog").get_by_role("link", name="Edit").click()
         await expect(page.get_by_label("Answer")).to_have_value(RIGHT)
 
-    await cafe.turn("kucing saya boleh ikut?", RIGHT)
+    await cafe.turn("peliharaan saya boleh ikut?", look_up("peliharaan boleh ikut"), RIGHT)
     assert RIGHT in cafe.prompt()

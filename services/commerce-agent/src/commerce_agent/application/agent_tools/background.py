@@ -25,7 +25,9 @@ from commerce_agent.domain.value_objects.replies import TurnFacts
 _MAX_NAME_LENGTH: Final = 40
 _MAX_LOOKUPS_LENGTH: Final = 2000
 _MAX_CORRECTIONS_LENGTH: Final = 2000
-_OVERRIDE: Final = "Corrected by the owner; overrides other passages, never prices or stock"
+_OVERRIDE: Final = (
+    "Corrected by the owner; overrides other passages, never prices, stock or consent"
+)
 _MAX_ITEMS: Final = 3
 _MAX_NOTE_LENGTH: Final = 200
 _UNDECIDED: Final = "only requested; staff have not decided"

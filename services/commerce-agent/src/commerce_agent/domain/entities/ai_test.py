@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from hashlib import sha256
 from typing import Any, Final, Literal, TypeAlias
 from uuid import UUID
 
@@ -57,6 +58,8 @@ class Outcome:
     """Each message of the customer with its reply."""
     found: Ending = NOTHING
     cost_nanos: int = 0
+    settings: str = ""
+    """A digest of the model's name and the profile that it was played with."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -77,6 +80,9 @@ class AiTest:
     def __post_init__(self) -> None:
         if not self.messages or self.expected == NOTHING:
             raise IncompleteAiTest
+
+    def baseline_with(self, settings: str) -> Outcome | None:
+        return self.baseline if self.baseline and self.baseline.settings == settings else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,8 +111,8 @@ class AiTestRun:
     """A model configuration in place of the shop's."""
     profile: Mapping[str, Any] = field(default_factory=dict)
     """Fields of `ShopProfile` in place of the saved ones."""
-    fills_baselines: bool = False
-    """True if a test without a baseline is first played with the saved settings."""
+    replaces: Mapping[str, Any] | None = None
+    """Set for the console's trial, which the owner may save: the saved values of ``profile``."""
     results: tuple[AiTestResult, ...] = ()
 
     @property
@@ -120,6 +126,7 @@ class AiTestRun:
     def count(self, verdict: str) -> int:
         return sum(each.verdict == verdict for each in self.results)
 
-    def differs_from(self, profile: ShopProfile, model: str) -> bool:
-        """Check whether it tries unsaved settings. Raises `BadText` for invalid ones."""
-        return replace(profile, **self.profile) != profile or self.model not in (None, model)
+    def settings(self, profile: ShopProfile, model: str) -> str:
+        """Return a digest of what it plays with in a shop that has saved these."""
+        played = (self.model or model, replace(profile, **self.profile))
+        return sha256(repr(played).encode()).hexdigest()[:16]

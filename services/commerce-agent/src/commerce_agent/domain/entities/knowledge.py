@@ -7,6 +7,8 @@ from typing import Final, Literal, TypeAlias
 from uuid import UUID
 
 from commerce_agent.domain.services.knowledge.plain_text import with_tables, without_struck_text
+from commerce_agent.domain.services.reply_check.amounts import find_amounts
+from commerce_agent.domain.services.reply_check.vocabulary import PERCENT
 from commerce_agent.domain.value_objects.ids import KnowledgeId, ProductId
 from commerce_agent.domain.value_objects.text import BadText, line, paragraph
 from shared.kernel import limits
@@ -108,7 +110,9 @@ class KnowledgeEntry(Aggregate):
     image: str | None = None
     """The media path of an image that the agent may send. The file belongs to this entry."""
     is_correction: bool = False
-    """A correction of a reply. It overrides other entries, and turns get it without a search."""
+    """A correction of a reply. A search ranks it above other entries."""
+    in_every_turn: bool = False
+    """A correction that a model found to set no price, stock or consent. It needs no search."""
     wordings: str = ""
     """Other ways to ask the title. They are only searched, and last until the title is changed."""
     updated_at: datetime
@@ -118,6 +122,8 @@ class KnowledgeEntry(Aggregate):
         """Change the title or the text. Raises `BadText`, `EntryBeingRead`."""
         if self.status is EntryStatus.READING:
             raise EntryBeingRead
+        if self.in_every_turn and _figures(title, text) - _figures(self.title, self.text):
+            self.in_every_turn = False  # no model has judged the new figure
         if title is not None and valid_title(title) != self.title:
             self.title, self.wordings = valid_title(title), ""
         if text is not None:
@@ -161,12 +167,18 @@ class ReplyCorrection:
     kind: CorrectionKind
     title: str = ""
     """The entry's question, or the standing instruction."""
-    quotes_customer: bool = False
+    is_judged: bool = False
+    """False if no model gave it a title. Its entry is then found by the customer's question."""
     entry_id: KnowledgeId | None = None
     product_id: ProductId | None = None
     conflict: str = ""
     """The passage or standing instruction that may contradict it."""
     conflict_entry_id: KnowledgeId | None = None
+
+
+def _figures(*texts: str | None) -> set[str]:
+    text = "\n".join(filter(None, texts))
+    return {*(each.value for each in find_amounts(text)), *PERCENT.findall(text)}
 
 
 def valid_title(title: str) -> str:

@@ -25,19 +25,19 @@ class AiTestRepository(Protocol):
         """Store the outcome as the test's baseline, if it has a verdict."""
         ...
 
-    async def find_run(self, run_id: UUID | None = None) -> AiTestRun | None:
-        """Find a run, by default the latest."""
+    async def find_run(
+        self, run_id: UUID | None = None, *, trial: bool = False
+    ) -> AiTestRun | None:
+        """Find a run, or else the console's trial or the latest with the saved settings."""
         ...
 
     async def find_running(self) -> AiTestRun | None: ...
 
     async def save_run(self, run: AiTestRun) -> None:
-        """Store the run, and add its new results. Only the latest runs are kept."""
+        """Store the run, and add its new results. Old runs that have ended are deleted."""
         ...
 
-    async def remove_runs(self, *, like: AiTestRun) -> None:
-        """Delete every run that tries these settings."""
-        ...
+    async def remove_trial(self) -> None: ...
 
     async def record(self, run_id: UUID, result: AiTestResult) -> None:
         """Store a result, unless its test or run was deleted meanwhile."""

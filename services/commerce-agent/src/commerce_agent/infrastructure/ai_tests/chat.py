@@ -26,6 +26,7 @@ _EMPTY: Final = (
     *("customers", "channels", "payment_accounts", "memberships", "order_numbers"),
     *("ticket_numbers", "queue_messages", "domain_events", "llm_usage"),
 )
+"""What a turn writes or takes numbers from, and the accounts and staff that it must not reach."""
 _COPIED: Final = ("tenants", "labels", "ticket_boards", "vouchers")
 """What a turn both reads from the shop and writes or locks."""
 _ADDRESS: Final = ChatAddress("6280000000000@c.us")

@@ -48,8 +48,9 @@ runs = _table(
     Column("id", PG_UUID, primary_key=True),
     Column("model", Text),
     Column("profile", JSONB, nullable=False),
-    Column("fills_baselines", Boolean, nullable=False),
+    Column("replaces", JSONB(none_as_null=True)),
 )
+_IS_TRIAL = runs.c.replaces.is_not(None)
 results = _table(
     "ai_test_results",
     Column("run_id", PG_UUID, primary_key=True),
@@ -89,9 +90,12 @@ class SqlAiTestRepository(TenantStore):
             test = update(tests).filter_by(id=test_id, **self._own)
             await self._connection.execute(test.values(baseline=asdict(outcome)))
 
-    async def find_run(self, run_id: UUID | None = None) -> AiTestRun | None:
+    async def find_run(
+        self, run_id: UUID | None = None, *, trial: bool = False
+    ) -> AiTestRun | None:
         latest = select(runs).filter_by(**self._own).order_by(runs.c.id.desc()).limit(1)
-        for run in await self._rows(latest.filter_by(id=run_id) if run_id else latest):
+        last = latest.where(_IS_TRIAL) if trial else latest.filter_by(model=None, profile={})
+        for run in await self._rows(latest.filter_by(id=run_id) if run_id else last):
             query = select(results, tests.c.messages).join(tests).order_by(tests.c.id)
             found = await self._rows(query.where(self._visible, results.c.run_id == run["id"]))
             return _RUN.validate_python(run | {"results": found})
@@ -110,18 +114,17 @@ class SqlAiTestRepository(TenantStore):
             new = insert(results).values(run_id=run.id, test_id=each.test_id, **self._own)
             await self._connection.execute(new.on_conflict_do_nothing())
         old = select(runs.c.id).filter_by(**self._own).order_by(runs.c.id.desc()).offset(MAX_RUNS)
-        await self._connection.execute(delete(runs).where(runs.c.id.in_(old)))
+        running = select(results.c.run_id).filter_by(outcome=None, **self._own)
+        ended = delete(runs).where(runs.c.id.not_in(running), ~_IS_TRIAL)
+        await self._connection.execute(ended.where(runs.c.id.in_(old)))
 
-    async def remove_runs(self, *, like: AiTestRun) -> None:
-        same = delete(runs).filter_by(model=like.model, profile=like.profile, **self._own)
-        await self._connection.execute(same)
+    async def remove_trial(self) -> None:
+        await self._connection.execute(delete(runs).filter_by(**self._own).where(_IS_TRIAL))
 
     async def record(self, run_id: UUID, result: AiTestResult) -> None:
         row = update(results).filter_by(run_id=run_id, test_id=result.test_id, **self._own)
-        values = asdict(result)
-        await self._connection.execute(
-            row.values(outcome=values["outcome"], before=values["before"])
-        )
+        values = {name: asdict(result)[name] for name in ("outcome", "before")}
+        await self._connection.execute(row.values(values))
 
     async def ending_of(self, chat: Conversation, since: datetime) -> tuple[OrderId | None, bool]:
         placed = select(orders.c.id).filter_by(customer_id=chat.customer_id, **self._own)

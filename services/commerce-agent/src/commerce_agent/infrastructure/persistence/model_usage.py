@@ -25,10 +25,10 @@ class ModelUsage:
     database: Database
     tenant_id: TenantId
 
-    async def is_over_budget(self) -> bool:
+    async def is_over_budget(self, percent: int = 100) -> bool:
         async with Transaction(self.database, self.tenant_id) as tx:
             budget = SqlLLMBudgetRepository(tx.connection, self.tenant_id)
-            return (await budget.today()).exhausts(await budget.get())
+            return (await budget.today()).exhausts(await budget.get(), percent)
 
     async def add(self, tokens: int, cost_nanos: int) -> None:
         async with Transaction(self.database, self.tenant_id) as tx:

@@ -7,7 +7,6 @@ from typing import Any, Final, Protocol, TypeAlias
 from commerce_agent.application import tasks
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
 from commerce_agent.application.ports.webhooks import EventFanOut
-from commerce_agent.application.services.ai_tests.runner import AiTestRunner
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
@@ -136,11 +135,14 @@ def shipment_routes(sync: ShipmentSync, join: Join) -> dict[str, Route]:
     return {tasks.SHIPMENT_TASK: _route(sync, join)}
 
 
-def ai_test_routes(runner: AiTestRunner, join: Join) -> dict[str, Route]:
-    """Build the route of the task that plays a test, whose turns have deadlines of their own."""
-    return {
-        tasks.AI_TESTS_TASK: _route(runner, join, deadline=_AI_TEST_DEADLINE, is_background=True)
-    }
+def spare_routes(review: _Handler, ai_tests: _Handler | None, join: Join) -> dict[str, Route]:
+    """Build the routes for which no customer waits. They get few of the background slots."""
+    routes = {tasks.REVIEW_TASK: _route(review, join, is_background=True, most_at_once=4)}
+    if ai_tests:
+        routes[tasks.AI_TESTS_TASK] = _route(
+            ai_tests, join, deadline=_AI_TEST_DEADLINE, is_background=True, most_at_once=2
+        )
+    return routes
 
 
 def _route(handler: _Handler, join: Join, **options: Any) -> Route:

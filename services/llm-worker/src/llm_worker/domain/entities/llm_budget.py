@@ -59,9 +59,9 @@ class LLMUsage:
     ends_at: datetime
     """The end of that day."""
 
-    def exhausts(self, budget: LLMBudget) -> bool:
+    def exhausts(self, budget: LLMBudget, percent: int = 100) -> bool:
         pairs = ((self.tokens, budget.tokens_per_day), (self.cost_nanos, budget.cost_nanos_per_day))
-        return any(limit is not None and used >= limit for used, limit in pairs)
+        return any(limit is not None and used * 100 >= limit * percent for used, limit in pairs)
 
 
 def _check(field: str, value: int | None, minimum: int, maximum: int) -> None:

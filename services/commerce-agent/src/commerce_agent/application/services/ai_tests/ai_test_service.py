@@ -29,7 +29,7 @@ class AiTestService:
     threads: ConversationQueries
     products: ProductQueries
 
-    async def all(self, tenant_id: TenantId) -> list[AiTest]:
+    async def sync_and_list(self, tenant_id: TenantId) -> list[AiTest]:
         """Return the shop's own tests, newest first, and then its starters, brought up to date."""
         first = await self.products.list(tenant_id, active=True)
         sold_out = await self.products.list(tenant_id, active=True, sold_out=True, limit=1)
@@ -42,8 +42,7 @@ class AiTestService:
                 old = starters.pop(test.id, None)
                 if old and old.is_deleted:
                     continue
-                baseline = old.baseline if old and old.messages == test.messages else None
-                tests.append(replace(test, baseline=baseline))
+                tests.append(old if old and replace(old, baseline=None) == test else test)
                 if tests[-1] != old:
                     await uow.ai_tests.save(tests[-1])
             for unfit in (each for each in starters.values() if not each.is_deleted):
@@ -52,7 +51,7 @@ class AiTestService:
         return tests
 
     async def get(self, tenant_id: TenantId, test_id: UUID) -> AiTest:
-        for test in await self.all(tenant_id):
+        for test in await self.sync_and_list(tenant_id):
             if test.id == test_id:
                 return test
         raise AiTestNotFound
@@ -69,12 +68,13 @@ class AiTestService:
         chat: ConversationId,
         *,
         up_to: UUID | None = None,
+        test_id: UUID | None = None,
         expected: Ending = NOTHING,
     ) -> AiTest:
         """Make a test of the customer's last visit, or of the one that ends with a message.
 
-        By default it expects what happened. A second test up to the same message replaces the
-        first. Raises `ConversationNotFound`, `IncompleteAiTest`.
+        By default it expects what happened. It replaces an earlier test with that ``test_id``.
+        Raises `ConversationNotFound`, `IncompleteAiTest`.
         """
         rows = await read_visit(self.threads, tenant_id, chat, up_to)
         if not (pairs := exchanges(rows)):
@@ -86,7 +86,7 @@ class AiTestService:
                 expected = replace(expected, words=pairs[-1][1])
         messages = tuple(asked for asked, _ in pairs)
         test = AiTest(messages=messages, expected=expected, conversation_id=chat)
-        return await self.save(tenant_id, replace(test, id=up_to or test.id))
+        return await self.save(tenant_id, replace(test, id=test_id or test.id))
 
     async def remove(self, tenant_id: TenantId, test_id: UUID) -> None:
         test = await self.get(tenant_id, test_id)
@@ -96,23 +96,25 @@ class AiTestService:
                 await uow.ai_tests.save(replace(test, is_deleted=True))
             await uow.commit()
 
-    async def latest_run(self, tenant_id: TenantId) -> AiTestRun | None:
+    async def latest_run(self, tenant_id: TenantId, *, trial: bool = False) -> AiTestRun | None:
+        """Return the last run with the saved settings, or the console's trial."""
         async with self.uow(tenant_id) as uow:
-            return await uow.ai_tests.find_run()
+            return await uow.ai_tests.find_run(trial=trial)
 
     async def get_run(self, tenant_id: TenantId, run_id: UUID) -> AiTestRun:
         async with self.uow(tenant_id) as uow:
-            run = await uow.ai_tests.find_run(run_id)
-        if run is None:
-            raise AiTestNotFound
-        return run
+            if run := await uow.ai_tests.find_run(run_id):
+                return run
+        raise AiTestNotFound
 
     async def save_run(self, tenant_id: TenantId, run: AiTestRun, *, start: bool) -> AiTestRun:
         """Store a run, and with ``start`` have a worker play all tests. Raises `BadText`."""
-        tests = await self.all(tenant_id) if start else ()
+        tests = await self.sync_and_list(tenant_id) if start else ()
         run = replace(run, results=tuple(AiTestResult(each.id, each.messages) for each in tests))
         async with self.uow(tenant_id) as uow:
             replace((await uow.tenants.get(tenant_id)).profile, **run.profile)  # validates it
+            if run.replaces is not None:
+                await uow.ai_tests.remove_trial()
             await uow.ai_tests.save_run(run)
             if tests:
                 await uow.tx.enqueue(ai_tests_task())
@@ -126,10 +128,10 @@ class AiTestService:
             tenant.update(profile=replace(tenant.profile, **run.profile), at=await uow.now())
             for result in run.results:
                 await uow.ai_tests.set_baseline(result.test_id, result.outcome)
-            await uow.ai_tests.save_run(replace(run, model=None, profile={}))
+            await uow.ai_tests.save_run(replace(run, model=None, profile={}, replaces=None))
             await uow.commit()
 
-    async def discard_run(self, tenant_id: TenantId, run: AiTestRun) -> None:
+    async def discard_trial(self, tenant_id: TenantId) -> None:
         async with self.uow(tenant_id) as uow:
-            await uow.ai_tests.remove_runs(like=run)
+            await uow.ai_tests.remove_trial()
             await uow.commit()

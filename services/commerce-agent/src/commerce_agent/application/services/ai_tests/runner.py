@@ -37,16 +37,17 @@ class AiTestRunner:
             await uow.commit()
 
     async def _play(self, tenant: Tenant, run: AiTestRun, result: AiTestResult) -> None:
-        is_trial = run.differs_from(tenant.profile, tenant.llm_config_name)
+        shop = (tenant.profile, tenant.llm_config_name)
+        saved, tried = AiTestRun().settings(*shop), run.settings(*shop)
         before, outcome = None, Outcome(verdict="no_verdict", cause=AiTestNotFound.code)
         with suppress(AiTestNotFound):
             test = await self.service.get(tenant.id, result.test_id)
-            before = test.baseline
-            if before is None and is_trial and run.fills_baselines:
-                before = await self.play(tenant, AiTestRun(), test)
-            outcome = await self.play(tenant, run, test)
+            before = test.baseline if tried == saved else test.baseline_with(saved)
+            if before is None and tried != saved:
+                before = replace(await self.play(tenant, AiTestRun(), test), settings=saved)
+            outcome = replace(await self.play(tenant, run, test), settings=tried)
         async with self.service.uow(tenant.id) as uow:
-            await uow.ai_tests.set_baseline(result.test_id, before if is_trial else outcome)
+            await uow.ai_tests.set_baseline(result.test_id, outcome if tried == saved else before)
             await uow.ai_tests.record(run.id, replace(result, before=before, outcome=outcome))
             await uow.commit()
 

@@ -11,7 +11,9 @@ import orjson
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.shop_agent import HistoryMessage, ToolResultStep
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.reply_check.mentions import ProductIndex, full_name
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.replies import TurnFacts
 
 QUIET_TIME: Final = timedelta(hours=3)
 CHAT_SPAN: Final = timedelta(hours=24)
@@ -55,8 +57,6 @@ class QuietChat:
     """The value of the latest basket's items."""
     has_placed_order: bool
     is_waiting: bool
-    decided: Loss | None
-    """The reason that an earlier review gave this sale."""
 
     async def loss(self, ask: ReasonReader | None) -> Loss | None:
         """Return why the sale was lost, or ``None`` if there was no sale to lose."""
@@ -67,14 +67,24 @@ class QuietChat:
             return None
         if self.has_placed_order:
             return Loss(LostReason.DID_NOT_PAY)
-        if self.decided:
-            return self.decided
         if self.is_waiting and all(each.by != "staff" for each in self.messages):
             return Loss(LostReason.NO_ANSWER)
-        found_nothing = all(each.reason is LostReason.NOT_SOLD_HERE for each in found)
-        if found and (found_nothing or found[-1].reason is LostReason.SOLD_OUT):
+        if found and found[-1].reason is LostReason.SOLD_OUT:
             return found[-1]
-        return await ask(self) if ask and self.tenant.profile.explains_lost_sales else Loss()
+        if self.basket is None and (item := self._sold_out_variant()):
+            return Loss(LostReason.SOLD_OUT, item)
+        loss = await ask(self) if ask and self.tenant.profile.explains_lost_sales else Loss()
+        # Only a model can tell whether an empty search was for a product, or for the car park.
+        found_nothing = {each.reason for each in found} == {LostReason.NOT_SOLD_HERE}
+        return found[-1] if found_nothing and loss == Loss() else loss
+
+    def _sold_out_variant(self) -> str:
+        """Return the variant that the customer named last, if it had no stock."""
+        seen = tuple(each for step in self.steps for each in step.known.products)
+        said = "\n".join(each.text for each in self.messages if each.by == "customer")
+        mentions = ProductIndex(TurnFacts(products=seen)).find(said, frozenset(seen))
+        last = mentions[-1].products if mentions else ()
+        return "" if any(each.in_stock for each in last) else min(map(full_name, last), default="")
 
 
 def query_of(step: ToolResultStep) -> str:

@@ -36,7 +36,7 @@ MAX_AMOUNTS = 80
 _RESULT = re.compile(r"(?:=|\b(?:jadi\w*|total\w*|comes?\sto|makes?))[\s:]*\Z", re.IGNORECASE)
 _BELOW = words(r"di\s?bawah | kurang\sdari | under | below | less\sthan")
 _EXCLUDES = words(r"belum | blm | sebelum | luar | tanpa | plus | before | excl\w* | without | not")
-PRICE = words(r"\w*harga\w* | price\w* | costs? | cuma | hanya | just | only")
+_PRICE = words(r"\w*harga\w* | price\w* | costs? | cuma | hanya | just | only")
 _BY_PRICE = re.compile(r"\bdengan (?!harga)\w+ yang \Z")
 """Another product that is told apart by its price: "cocok dengan hijab yang Rp59.000"."""
 _REFERS_BACK = words(r"\w+nya | it")
@@ -180,7 +180,7 @@ class _AmountCheck:
             return products_of(within(reply.mentions, figure.clause))  # "2 A + 1 B = Rp1 + Rp2"
         named, is_plain = products_of(figure.subjects), self._is_plain(figure)
         is_near = within(figure.subjects, reply.sentence(figure.clause)) or is_plain
-        is_tied = is_near or PRICE.search(figure.lead) or _REFERS_BACK.search(figure.lead)
+        is_tied = is_near or _PRICE.search(figure.lead) or _REFERS_BACK.search(figure.lead)
         if not (figure.subjects and is_tied) or _BY_PRICE.search(figure.lead):
             return (reply.about if is_plain else None) or everything
         if (figure.is_named or is_plain) and Use.LIMIT not in figure.roles:
@@ -347,7 +347,7 @@ class _AmountCheck:
         literal = re.sub("[.,]", "", reply.quote(figure.amount))
         is_plain = not reply.subject_words(reply.sentence(figure.clause), *ROLE_WORDS.values())
         is_near = any(each.price / 2 <= value <= each.price * 2 for each in self._products(figure))
-        is_price = PRICE.search(figure.lead) or (is_plain and (figure.roles or is_near))
+        is_price = _PRICE.search(figure.lead) or (is_plain and (figure.roles or is_near))
         return not is_price and literal.lower() in self._evidence.literals
 
     def _is_supplied(self, figure: Figure) -> bool:

@@ -6,7 +6,6 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
-from commerce_agent.infrastructure.persistence.reports.tables import lost_sales
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import TenantId
 from shared.persistence.database import database_now
@@ -96,7 +95,7 @@ _MOVE = (
 )
 _MOVED_AS_THEY_ARE = [
     text(_MOVE.format(table))
-    for table in ("notes", "knowledge_questions", "reply_corrections", "ai_tests")
+    for table in ("notes", "knowledge_questions", "reply_corrections", "ai_tests", "lost_sales")
 ]
 # A customer who asked for a product in both conversations is told once. The wider request remains.
 _SECOND_STOCK_REQUESTS = text(
@@ -177,9 +176,8 @@ async def merge_conversations(
         _DRAFTS,
     ):
         await connection.execute(statement, params)
-    theirs = update(lost_sales).filter_by(tenant_id=tenant_id, conversation_id=gone.id)
-    await connection.execute(theirs.values(conversation_id=kept.id))
-    kept.reviewed_at = None
+    if kept.reviewed_at:
+        kept.reviewed_at = gone.reviewed_at and min(kept.reviewed_at, gone.reviewed_at)
     kept.out_seq += (await connection.execute(_SENDS, params)).scalar_one()
     kept.inbound_seq += (await connection.execute(_MESSAGES, params)).scalar_one()
     kept.owner, kept.owner_reason, kept.owner_epoch = owner.owner, owner.owner_reason, new_epoch

@@ -19,7 +19,6 @@ from commerce_agent.domain.entities.knowledge import (
 )
 from commerce_agent.domain.services.knowledge.passages import Passage, passages_of
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
-from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -121,11 +120,11 @@ class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
         await self._connection.execute(insert(reply_corrections).values(body=body, **key))
 
     async def erase_quotes(self, chat: ConversationId) -> None:
-        """Retitle the corrections whose title is still the question as the customer wrote it."""
+        """Remove the customer's questions from the search index of the chat's corrections."""
         for each in await self.corrections(chat):
             entry = await self.find(each.entry_id) if each.entry_id else None
-            if entry and each.quotes_customer and entry.title == each.title:
-                entry.title, entry.wordings = tidy_line(entry.text), ""
+            if entry and not each.is_judged:
+                entry.wordings = ""
                 await self.index(entry, passages_of(entry.title, entry.text))
 
     async def _delete(self, table: Table, entry: KnowledgeEntry) -> None:

@@ -35,6 +35,7 @@ knowledge_entries = Table(
     Column("warnings", ARRAY(Text), nullable=False, server_default="{}"),
     Column("image", Text),
     Column("is_correction", Boolean, nullable=False, server_default="false"),
+    Column("in_every_turn", Boolean, nullable=False, server_default="false"),
     Column("wordings", Text, nullable=False, server_default=""),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("updated_at", now=True),
@@ -43,7 +44,7 @@ knowledge_entries = Table(
     CheckConstraint("kind in ('qa', 'text', 'file', 'page')", name="kind"),
     CheckConstraint("status in ('reading', 'ready', 'failed')", name="status"),
     Index("ix_knowledge_entries_with_image", "tenant_id", postgresql_where="image IS NOT NULL"),
-    Index("ix_knowledge_entries_corrections", "tenant_id", postgresql_where="is_correction"),
+    Index("ix_knowledge_entries_corrections", "tenant_id", postgresql_where="in_every_turn"),
 )
 
 knowledge_passages = Table(

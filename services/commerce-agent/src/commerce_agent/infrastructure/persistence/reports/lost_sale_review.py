@@ -1,10 +1,9 @@
 """Records the lost sale of a conversation that has gone quiet (``conversation.review``)."""
 
 from dataclasses import dataclass
-from datetime import datetime, time
+from datetime import datetime
 from typing import Final
 from uuid import UUID
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, and_, delete, func, insert, or_, select
 
@@ -12,11 +11,10 @@ from commerce_agent.application.ports.turns.shop_agent import HistoryMessage, To
 from commerce_agent.application.services.reports.lost_sales import (
     CHAT_SPAN,
     QUIET_TIME,
-    Loss,
-    LostReason,
     QuietChat,
     ReasonReader,
 )
+from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.services.text.message_text import as_typed
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
@@ -58,6 +56,11 @@ class LostSaleReview:
                     await execute(insert(lost_sales).values(row | loss._asdict()))
             uow.tx.finish_with_commit(claim)
             await uow.commit()
+
+    async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
+        """Leave the chat without a reason, so that the sweep does not find it again."""
+        if conversation := await uow.conversations.find(ConversationId(UUID(claim.key))):
+            conversation.mark_reviewed()
 
 
 def _is_same_sale(conversation: Conversation, at: datetime) -> ColumnElement[bool]:
@@ -102,11 +105,6 @@ async def _read(uow: SqlUnitOfWork, conversation: Conversation) -> QuietChat | N
         .order_by(turns.c.started_at, turn_steps.c.step, turn_steps.c.call)
     )
     steps = (from_json("tool", body) for body in results.scalars())
-    # A reason stays, but on a later day the customer may say what "other" was.
-    midnight = datetime.combine(at.astimezone(zone := ZoneInfo(tenant.timezone)), time.min, zone)
-    stays = or_(lost_sales.c.reason != LostReason.OTHER, lost_sales.c.at >= midnight)
-    decided = select(lost_sales).where(_is_same_sale(conversation, at), stays)
-    earlier = (await execute(decided)).first()
     return QuietChat(
         tenant=tenant,
         at=at,
@@ -115,5 +113,4 @@ async def _read(uow: SqlUnitOfWork, conversation: Conversation) -> QuietChat | N
         basket=baskets[0].subtotal if baskets else None,
         has_placed_order=any(each.confirmed_at for each in baskets),
         is_waiting=conversation.waiting_since is not None,
-        decided=Loss(LostReason(earlier.reason), earlier.item) if earlier else None,
     )

@@ -115,7 +115,7 @@ _CORRECTIONS = """
     SELECT concat_ws(chr(10), title, (SELECT string_agg(text, chr(10) ORDER BY position)
                                       FROM knowledge_passages
                                       WHERE tenant_id = :tenant AND entry_id = e.id))
-    FROM knowledge_entries e WHERE tenant_id = :tenant AND is_correction AND length(text) < 1000
+    FROM knowledge_entries e WHERE tenant_id = :tenant AND in_every_turn AND length(text) < 1000
     ORDER BY updated_at DESC LIMIT 50
 """
 _THEIR_ORDERS = "FROM orders o WHERE o.tenant_id = :tenant AND o.customer_id = c.customer_id"

@@ -11,6 +11,7 @@ from pydantic import BaseModel, ValidationError
 from commerce_agent.application.queries.conversation_queries import MessageRow, ReplyNotFound
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
+from commerce_agent.application.services.ai_tests.chats import read_visit
 from commerce_agent.application.services.knowledge import knowledge_service as entries
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.ai_test import Ending, IncompleteAiTest
@@ -64,15 +65,8 @@ class ReplyCorrections:
 
         Raises `ConversationNotFound`, `ReplyNotFound`.
         """
-        rows: list[MessageRow] = []
-        cursor = None
-        while len(rows) < _CONTEXT_MESSAGES:
-            page = await self.assistant.conversations.messages(tenant_id, chat, cursor=cursor)
-            shown = (each for each in page.data if each.kind == "message" and not each.revoked_at)
-            rows += shown if rows else dropwhile(lambda each: each.id != message_id, shown)
-            if not (cursor := page.next_cursor):
-                break
-        if not rows or not (rows[0].has_trace or rows[0].is_staff_text):
+        rows = (await read_visit(self.assistant.conversations, tenant_id, chat, message_id))[::-1]
+        if not (rows and rows[0].id == message_id and (rows[0].has_trace or rows[0].is_staff_text)):
             raise ReplyNotFound
         async with self.uow(tenant_id) as uow:
             return rows, await _find(uow, chat, rows[0].reply_id or message_id)
@@ -92,20 +86,21 @@ class ReplyCorrections:
                 raise BadText("This has details of one customer. Write the answer.", field="text")
         if not (text := paragraph(text, field="text", longest=limits.MESSAGE)):
             raise TextMissing(field="text")
-        with suppress(IncompleteAiTest):  # the customer had not written yet
-            await self.tests.add_from_chat(
-                tenant_id, chat, up_to=message_id, expected=Ending(words=text)
-            )
         if earlier and earlier.text == text:
             return earlier
         shop = await self.assistant.tenants.get(tenant_id)
         new, wordings = await self._judge(shop, chat, rows, text, earlier)
-        if new.kind in ("knowledge", "instruction"):
-            async with self.uow(tenant_id) as uow:
-                await uow.conversations.get(chat)  # its lock makes a second request wait
-                new = await _save(uow, new, wordings, await _find(uow, chat, new.id))
-                await uow.knowledge.save_correction(chat, new)
-                await uow.commit()
+        if new.kind not in ("knowledge", "instruction"):
+            return new
+        async with self.uow(tenant_id) as uow:
+            await uow.conversations.get(chat)  # its lock makes a second request wait
+            new = await _save(uow, new, wordings, await _find(uow, chat, new.id))
+            await uow.knowledge.save_correction(chat, new)
+            await uow.commit()
+        with suppress(IncompleteAiTest):  # the customer had not written yet
+            await self.tests.add_from_chat(
+                tenant_id, chat, up_to=message_id, test_id=new.id, expected=Ending(words=text)
+            )
         return new
 
     async def _judge(
@@ -118,16 +113,16 @@ class ReplyCorrections:
     ) -> tuple[ReplyCorrection, str]:
         """Decide what a correction becomes, and give other wordings of its question."""
         facts, recent, question = self.assistant.facts, rows[:_CONTEXT_MESSAGES], _question(rows)
-        said = list(map(_words, recent))
+        asked = [_words(each) for each in recent if each.by == "customer"]
         new = ReplyCorrection(id=rows[0].reply_id or rows[0].id, text=text, kind="knowledge")
-        found = [await facts.catalogue.search(shop.id, each) for each in (text, *said) if each]
+        found = [await facts.catalogue.search(shop.id, each) for each in (text, *asked) if each]
         products = {each.name: each for result in found for each in result.products}
         named = ((each.name, v) for each in products.values() for v in each.variants)
         variants = [ProductFact(name, v.name, v.current_price.amount) for name, v in named]
-        claim, name = catalogue_claim(text, question, said, variants, shop.currency)
+        is_price, name = catalogue_claim(text, _words(rows[0]), asked, variants, shop.currency)
         new = replace(new, product_id=products[name].id if name else None)
-        if claim:
-            return replace(new, kind=claim), ""
+        if is_price:
+            return replace(new, kind="price"), ""
 
         own = (earlier.entry_id, earlier.title) if earlier else ()
         searches = [await facts.knowledge.search(shop.id, each) for each in (question, text)]
@@ -149,12 +144,13 @@ class ReplyCorrections:
         new = replace(new, kind=judged.kind, conflict=conflict, conflict_entry_id=entry_id)
         if judged.kind == "instruction":
             title = tidy_line(judged.title or text, longest=limits.KNOWLEDGE_TITLE)
-            return replace(new, title=title), ""
-        general = details.without_details(judged.title or "")
-        title = general or details.without_details(question) or tidy_line(text)
+            return replace(new, title=title, is_judged=True), ""
+        title = details.without_details(judged.title or "")
+        # Other customers' turns get the title, so her own words are only searched.
+        ways = (judged.wordings or ()) if title else (question,)
         # a search that finds the contradicted passage must find its correction too
-        wordings = " ".join((*(judged.wordings or ()), conflict))
-        return replace(new, title=title, quotes_customer=not general), wordings
+        wordings = " ".join((*ways, conflict))
+        return replace(new, title=title or tidy_line(text), is_judged=bool(title)), wordings
 
 
 def _words(message: MessageRow) -> str:
@@ -198,6 +194,7 @@ async def _save(
         raise KnowledgeFull
     entry = entry or await entries.add_entry(uow, title=new.title, text=new.text, kind=EntryKind.QA)
     entry.edit(title=new.title, text=new.text, at=now)
-    entry.is_correction, entry.wordings = True, tidy_line(wordings, longest=limits.KNOWLEDGE_QUERY)
+    entry.is_correction, entry.in_every_turn = True, new.is_judged
+    entry.wordings = tidy_line(wordings, longest=limits.KNOWLEDGE_QUERY)
     await entries.index_entry(uow, entry)
     return replace(new, kind="knowledge", entry_id=entry.id)

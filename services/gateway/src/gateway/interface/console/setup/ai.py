@@ -180,8 +180,9 @@ async def save_behaviour(view: CurrentView, form: Annotated[BehaviourForm, Form(
 async def try_behaviour(view: CurrentView, form: Annotated[BehaviourForm, Form()]) -> Response:
     saved, wanted = asdict(view.shop.profile), asdict(_read_behaviour(form))
     changes = {name: wanted[name] for name in saved if wanted.get(name) not in (None, saved[name])}
+    run = AiTestRun(profile=changes, replaces={name: saved[name] for name in changes})
     with errors_by_field():
-        return await _offer_run(view, AiTestRun(profile=changes))
+        return await _offer_run(view, run) if changes else done(go_to=TESTS_PAGE)
 
 
 @router.get("/model/fields")
@@ -292,15 +293,14 @@ async def _needs_trial(view: View) -> bool:
     """Check whether another model should be tested first: it would replace a real one."""
     current = await view.setup.models.current(view.tenant_id)
     is_change = current and current.provider.is_remote and not is_from_setup(view)
-    return bool(is_change and await view.ai_tests.all(view.tenant_id))
+    return bool(is_change and await view.ai_tests.sync_and_list(view.tenant_id))
 
 
 async def _offer_run(view: View, run: AiTestRun) -> Response:
     """Open the tests page with unsaved settings, in place of those that were tried last."""
-    last = await view.ai_tests.latest_run(view.tenant_id)
+    last = await view.ai_tests.latest_run(view.tenant_id, trial=True)
     await view.ai_tests.save_run(view.tenant_id, run, start=False)
     if last and last.model and last.model != run.model:
-        await view.ai_tests.discard_run(view.tenant_id, last)
         await view.setup.models.discard_unused(view.tenant_id, last.model)
     return done(go_to=TESTS_PAGE)
 
@@ -337,7 +337,7 @@ async def _playground(view: View, address: str | None) -> dict[str, Any]:
 async def _respond(view: View, outcome: ProbeOutcome) -> Response:
     require_working(outcome)
     if outcome.config != (await view.tenants.get(view.tenant_id)).llm_config_name:
-        return await _offer_run(view, AiTestRun(model=outcome.config))
+        return await _offer_run(view, AiTestRun(model=outcome.config, replaces={}))
     passed = _("The test passed. This model now answers your customers.")
     image = {True: _("It read the test photo."), False: _("It could not read the test photo.")}
     sees = outcome.sees_images

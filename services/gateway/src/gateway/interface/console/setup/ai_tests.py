@@ -8,7 +8,7 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
-from commerce_agent.domain.entities.ai_test import AiTestRun, Ending
+from commerce_agent.domain.entities.ai_test import AiTestNotFound, AiTestRun, Ending
 from commerce_agent.domain.value_objects.reports.cost_rates import USD, CostRates
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.services.setup.chat_cost import cost_of_messages
@@ -17,7 +17,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, parse_money
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.ai import TESTS_PAGE, require_working
-from gateway.interface.console.view import CurrentView
+from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
 from gateway.wiring.container import SetupServices
 from llm_worker.infrastructure.price_list import load_price_list, prices_of
@@ -41,14 +41,15 @@ class ExpectationForm(FormModel):
 async def tests_page(
     view: CurrentView, tests: Tests, open_models: Service[LLMUnitOfWorkFactory]
 ) -> Response:
-    every, run = await tests.all(view.tenant_id), await tests.latest_run(view.tenant_id)
-    trial = run if run and run.differs_from(view.shop.profile, view.shop.llm_config_name) else None
+    every, trial = await tests.sync_and_list(view.tenant_id), await _trial(view)
+    run = trial or await tests.latest_run(view.tenant_id)
+    settings = AiTestRun().settings(view.shop.profile, view.shop.llm_config_name)
     async with open_models(view.tenant_id) as work:
         models = {each.name: each for each in await work.models.list()}
     saved = models.get(view.shop.llm_config_name)
     tried = models.get(trial.model) if trial and trial.model else saved
     plays = [(tried, each) for each in every]
-    plays += [(saved, each) for each in every if trial and not each.baseline]
+    plays += [(saved, each) for each in every if trial and not each.baseline_with(settings)]
     paid = [(model, test) for model, test in plays if model and model.provider.is_remote]
     for model, _test in paid:
         await load_price_list(model)
@@ -68,15 +69,15 @@ async def tests_page(
 async def start_run(view: CurrentView, tests: Tests, trial: UUID | None = None) -> Response:
     run = AiTestRun()
     if trial:
-        tried = await tests.get_run(view.tenant_id, trial)
-        run = AiTestRun(model=tried.model, profile=tried.profile, fills_baselines=True)
+        tried = await _require_trial(view, trial)
+        run = AiTestRun(model=tried.model, profile=tried.profile, replaces=tried.replaces)
     await tests.save_run(view.tenant_id, run, start=True)
     return done()
 
 
 @router.post("/runs/{run_id}/save")
 async def save_trial(view: CurrentView, run_id: UUID, tests: Tests, setup: Setup) -> Response:
-    run = await tests.get_run(view.tenant_id, run_id)
+    run = await _require_trial(view, run_id)
     if run.model:
         view.require(Scope.MODELS_WRITE)
         require_working(await setup.models.choose(view.tenant_id, run.model))
@@ -86,8 +87,8 @@ async def save_trial(view: CurrentView, run_id: UUID, tests: Tests, setup: Setup
 
 @router.post("/runs/{run_id}/discard")
 async def discard_trial(view: CurrentView, run_id: UUID, tests: Tests, setup: Setup) -> Response:
-    run = await tests.get_run(view.tenant_id, run_id)
-    await tests.discard_run(view.tenant_id, run)
+    run = await _require_trial(view, run_id)
+    await tests.discard_trial(view.tenant_id)
     await setup.models.discard_unused(view.tenant_id, run.model or "")
     return done()
 
@@ -122,3 +123,15 @@ async def edit_test(
 async def delete_test(view: CurrentView, test_id: UUID, tests: Tests) -> Response:
     await tests.remove(view.tenant_id, test_id)
     return done()
+
+
+async def _trial(view: View) -> AiTestRun | None:
+    """Return the unsaved settings, unless they would overwrite what was saved since."""
+    trial, saved = await view.ai_tests.latest_run(view.tenant_id, trial=True), view.shop.profile
+    return trial if trial and replace(saved, **trial.replaces or {}) == saved else None
+
+
+async def _require_trial(view: View, run_id: UUID) -> AiTestRun:
+    if (trial := await _trial(view)) is None or trial.id != run_id:
+        raise AiTestNotFound
+    return trial

@@ -83,7 +83,7 @@ class AiTestRunResponse(ResponseBody):
 @router.get("/tests")
 async def list_ai_tests(tenant: Reader, tests: Service[AiTestService]) -> PageOf[AiTestResponse]:
     """List all tests: the shop's own, newest first, and then those made from its catalogue."""
-    return PageOf(data=[AiTestResponse.model_validate(each) for each in await tests.all(tenant)])
+    return PageOf(data=list(map(AiTestResponse.model_validate, await tests.sync_and_list(tenant))))
 
 
 @router.post("/tests", status_code=201, dependencies=_WRITES)
