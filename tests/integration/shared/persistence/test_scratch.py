@@ -12,7 +12,15 @@ from tests.support import rows
 
 RENAME = "UPDATE tenants SET name = 'Coba' RETURNING name"
 HIDDEN = """
-XXX
+    ai_test_results ai_tests alert_preferences broadcast_recipients broadcasts channels
+    conversation_labels conversations customer_aliases customers domain_events drafts expenses
+    follow_ups knowledge_questions labels ledger_entries llm_usage login_sessions lost_sales
+    memberships messages notes order_lines order_numbers orders participants password_links
+    payment_accounts payment_events payment_proofs payments price_list_customers
+    push_subscriptions queue_messages reply_corrections returns sale_entries sandbox_payments
+    second_factors sends shipments simulator_customers simulator_messages stock_movements
+    tenants ticket_boards ticket_comments ticket_events ticket_numbers tickets turn_steps turns
+    voucher_misses vouchers whatsapp_templates
 """
 
 
@@ -51,4 +59,4 @@ async def test_each_table_that_an_ai_test_hides_is_a_decision(test_database):
         scratch_chat(real, tenant, AiTestRun()) as chat,
         Transaction(chat.database, tenant) as tx,
     ):
-        assert " ".join(sorted(await tx.connection.scalars(private))) == " ".join(HIDDEN.split())
+        assert set(await tx.connection.scalars(private)) == set(HIDDEN.split())
