@@ -13,6 +13,7 @@ from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.reports.period import Interval
 from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from gateway.interface.formatting.chat import hand_over_lines
+from gateway.interface.formatting.values import date_text
 from gateway.interface.i18n.translations import _, current_language
 from shared.kernel.money import Money
 
@@ -68,14 +69,9 @@ def time_taken(seconds: float | None) -> str:
 
 def interval_name(start: date, interval: Interval) -> str:
     """Name the day, week or month that starts on a date."""
-    pattern = "MMM y" if interval is Interval.MONTH else "d MMM"
-    return str(format_date(start, pattern, locale=current_language.get().value))
-
-
-def day_name(day: str) -> str:
-    """Name an ISO date, with its weekday."""
-    locale = current_language.get().value
-    return str(format_date(date.fromisoformat(day), "EEE, d MMM y", locale=locale))
+    if interval is not Interval.MONTH:
+        return date_text(start)
+    return str(format_date(start, "MMM y", locale=current_language.get().value))
 
 
 def change_since(now: float, before: float) -> str:
@@ -114,7 +110,6 @@ FILTERS: Final = {
         percent,
         time_taken,
         interval_name,
-        day_name,
         change_since,
         hand_over_reason,
         lost_reason,

@@ -55,38 +55,39 @@ def words(code: str | None) -> str:
     return (code or "").replace("_", " ")
 
 
+def date_text(value: date) -> str:
+    """Format a date in the console's one form, such as "6 Jan 2027"."""
+    return str(format_date(value, "d MMM y", locale=current_language.get().value))
+
+
+@pass_context
+def short_date(context: Context, at: date | str) -> str:
+    """Format a date, an ISO date, or a moment's date in ``zone``, the shop's time zone."""
+    if isinstance(at, str):
+        return date_text(date.fromisoformat(at))
+    return date_text(at.astimezone(context["zone"]) if isinstance(at, datetime) else at)
+
+
 @pass_context
 def time_of_day(context: Context, at: datetime) -> str:
-    """Format the time of day in the page's ``zone``, the shop's time zone."""
     return f"{at.astimezone(context['zone']):%H:%M}"
 
 
 @pass_context
+def date_and_time(context: Context, at: datetime) -> str:
+    return f"{short_date(context, at)}, {time_of_day(context, at)}"
+
+
+@pass_context
 def day(context: Context, at: datetime) -> str:
-    """Format the date in the shop's time zone."""
-    local = at.astimezone(context["zone"])
-    return _("Today") if _is_today(context, local) else _date(local, "d MMMM y")
+    """Format a moment as its date, or as "Today"."""
+    return _("Today") if _is_today(context, at) else short_date(context, at)
 
 
 @pass_context
 def time_or_date(context: Context, at: datetime) -> str:
     """Format today's timestamps as a time, and older ones as a date."""
-    local = at.astimezone(context["zone"])
-    return f"{local:%H:%M}" if _is_today(context, local) else _date(local, "d MMM")
-
-
-@pass_context
-def date_and_time(context: Context, at: datetime) -> str:
-    """Format a moment in the shop's time zone, with the year unless it is the current one."""
-    local = at.astimezone(context["zone"])
-    pattern = "d MMM" if local.year == context["now"].year else "d MMM y"
-    return f"{_date(local, pattern)}, {local:%H:%M}"
-
-
-@pass_context
-def short_date(context: Context, at: date) -> str:
-    """Format a date, or a moment's date in the shop's time zone."""
-    return _date(at.astimezone(context["zone"]) if isinstance(at, datetime) else at, "d MMM y")
+    return time_of_day(context, at) if _is_today(context, at) else short_date(context, at)
 
 
 def number(value: float | Decimal) -> str:
@@ -209,13 +210,9 @@ FILTERS: Final = {
 }
 
 
-def _date(local: date, pattern: str) -> str:
-    return str(format_date(local, pattern, locale=current_language.get().value))
-
-
-def _is_today(context: Context, local: datetime) -> bool:
+def _is_today(context: Context, at: datetime) -> bool:
     today: datetime = context["now"].astimezone(context["zone"])
-    return local.date() == today.date()
+    return at.astimezone(context["zone"]).date() == today.date()
 
 
 def _render_parts(text: str) -> Iterator[Markup]:

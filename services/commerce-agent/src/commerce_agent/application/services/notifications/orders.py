@@ -26,6 +26,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.customer_texts.delivery import date_text
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     DEFAULT_TEMPLATES,
     NotificationKind,
@@ -284,7 +285,7 @@ def order_values(
     if order.expires_at is not None and not (order.accepts_proof and order.expires_at <= at):
         until = clock_text(order.expires_at, timezone=tenant.timezone, now=at)
     due = format_money(order.amount_due, language) if order.amount_due.amount else None
-    due_at = order.due_at if order.is_on_credit else None
+    due_at, zone = order.due_at if order.is_on_credit else None, ZoneInfo(tenant.timezone)
     return {
         "name": customer.name,
         "shop": tenant.name,
@@ -299,7 +300,7 @@ def order_values(
         "cash_due": due if order.awaits_cash and not order.collect_later else None,
         "amount_due": due,
         "due_now": due and format_money(order.due_now, language),
-        "due_date": f"{due_at.astimezone(ZoneInfo(tenant.timezone)):%d/%m}" if due_at else None,
+        "due_date": date_text(due_at.astimezone(zone), language) if due_at else None,
         "summary": order_text(order, language),
         "replaces": order.replaces_number,
         "money_note": _money_note(order, payments, language),

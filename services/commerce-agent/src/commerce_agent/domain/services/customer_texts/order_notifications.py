@@ -80,12 +80,12 @@ PLACEHOLDERS: Final[Mapping[str, str]] = {
     "reason": "Dana belum masuk ke rekening kami",
     "amount_due": "Rp123.000",
     "due_now": "Rp50.000",
-    "due_date": "24/12",
+    "due_date": "24 Desember 2026",
     "replaces": "KB-2611-0041",
     "summary": "📦 Pesanan *KB-2611-0042*: menunggu pembayaran\n"
     "1. Produk Contoh × 2 – Rp143.000\n*Total: Rp143.000*\nDiambil di toko",
     "how_to_pay": "Transfer ke:\nBCA *1234567890* a.n. Dewi",
-    "money_note": "Dana *Rp50.000* yang sudah kami terima akan kami kembalikan.",
+    "money_note": "Dana *Rp143.000* yang sudah kami terima akan kami kembalikan.",
     "return_step": "📦 Barang retur pesanan *KB-2611-0042* sudah kami terima.",
 }
 """All placeholders, with example values."""
@@ -256,6 +256,15 @@ def examples_for(shop: str, series: str = "", product: str = "Produk Contoh") ->
         for name, value in PLACEHOLDERS.items()
     }
     return examples | {"shop": shop}
+
+
+def ordinary_order(occasion: NotificationKind) -> dict[str, str | None]:
+    """Return the example values that differ on an occasion, for an order that is paid at once."""
+    kind = NotificationKind
+    is_in_parts = occasion in (kind.PART_PAID, kind.REST_DUE, kind.UNMATCHED)
+    whole = () if is_in_parts else ("amount", "amount_due", "due_now")
+    absent = ("cash_due",) if occasion is kind.CANCELLED_BY_SHOP else ("cash_due", "money_note")
+    return {**dict.fromkeys(whole, PLACEHOLDERS["total"]), **dict.fromkeys(absent)}
 
 
 def money_note(kept: Money, owed: Money, language: str, *, is_prepaid: bool) -> str:

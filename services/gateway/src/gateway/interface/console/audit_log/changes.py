@@ -17,7 +17,7 @@ from gateway.interface.console.audit_log.labels import FIELDS, VALUES
 from gateway.interface.console.settings.notifications import LABELS
 from gateway.interface.formatting.placeholders import with_labels
 from gateway.interface.formatting.reports import figure
-from gateway.interface.formatting.values import money, money_in, number, price, words
+from gateway.interface.formatting.values import date_text, money, money_in, number, price, words
 from gateway.interface.i18n.translations import _, current_language
 
 _MONEY_FIELDS: Final = frozenset(
@@ -135,7 +135,8 @@ class _Formatter:
 
     def _text(self, name: str, value: str) -> str:
         if name.endswith("_at"):
-            return f"{datetime.fromisoformat(value).astimezone(self.zone):%d/%m/%Y %H:%M}"
+            local = datetime.fromisoformat(value).astimezone(self.zone)
+            return f"{date_text(local)}, {local:%H:%M}"
         if name == "cost_rates":
             return price(Decimal(value), self.currency)
         if name == "text":

@@ -12,6 +12,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     DEFAULT_TEMPLATES,
     NotificationKind,
     examples_for,
+    ordinary_order,
 )
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.domain.entities.api_key import Scope
@@ -108,7 +109,7 @@ async def notifications_page(view: CurrentView, language: Language | None = None
     language = language or Language(view.shop.language)
     values = await examples(view)
     templates = [
-        (each, view.notices.preview(each.text, language, values))
+        (each, view.notices.preview(each.text, language, values | ordinary_order(each.occasion)))
         for each in await view.notices.list(view.tenant_id)
         if each.language == language
     ]
@@ -135,18 +136,21 @@ async def notification_dialog(
         text=editable(template.text, LABELS),
         title=_(OCCASIONS[occasion]),
         placeholders=PLACEHOLDERS | OWN_PLACEHOLDERS.get(occasion, {}),
-        preview=await _preview(view, template.text, language),
+        preview=await _preview(view, occasion, template.text, language),
         problem=None,
     )
 
 
 @router.post("/{occasion}/{language}/preview")
 async def preview(
-    view: CurrentView, language: Language, text: Annotated[str, Form()] = ""
+    view: CurrentView,
+    language: Language,
+    text: Annotated[str, Form()] = "",
+    occasion: NotificationKind = NotificationKind.PAID,
 ) -> Response:
     """Render the text as it is typed. A mistake is shown in its place and moves no focus."""
     try:
-        rendered, problem = await _preview(view, with_names(text, LABELS), language), None
+        rendered, problem = await _preview(view, occasion, with_names(text, LABELS), language), None
     except Invalid as error:
         rendered, problem = "", error_message(error)
     return view.fragment("console/settings/preview.html", preview=rendered, problem=problem)
@@ -191,5 +195,5 @@ async def examples(view: View) -> dict[str, str]:
     return examples_for(shop.name, series, *(each.name for each in products.data))
 
 
-async def _preview(view: View, text: str, language: Language) -> str:
-    return view.notices.preview(text, language, await examples(view))
+async def _preview(view: View, occasion: NotificationKind, text: str, language: Language) -> str:
+    return view.notices.preview(text, language, await examples(view) | ordinary_order(occasion))

@@ -46,7 +46,7 @@ function draw(element) {
         {
           ...axis,
           size: 28,
-          space: 64,
+          space: 92,
           incrs: wholeSteps,
           grid: { show: false },
           values: (_, ticks) => ticks.map((row) => textAt(row, 0)),
