@@ -116,7 +116,7 @@ async def _trade(shop):
         "retur": f"/returns/{exchange['id']}",
         "broadcast": f"/broadcasts/{broadcast['id']}",
         "ai": "/ai",
-        "biaya": "/reports#costs",
+        "biaya": "/reports/more#costs",
     }
 
 

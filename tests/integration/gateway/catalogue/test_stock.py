@@ -136,9 +136,8 @@ async def test_profit_keeps_the_cost_of_the_day_and_a_refund_counts_on_its_own(
     assert (await api.must("GET", "/reports/top-axis-values"))["data"] == [
         {"axis": "Ukuran", "value": "M", "units": 3, "sales": idr(195_000)}
     ]
-    page = await text_of(api.http, "/console/reports", owner)
-    assert "Best sellers by Ukuran" in page
-    assert "Sales of Rp65" in page
+    assert "Best sellers by Ukuran" in await text_of(api.http, "/console/reports/more", owner)
+    assert "Sales of Rp65" in await text_of(api.http, "/console/reports", owner)
     reader = await a_key(gateway_db, shop, "reports:read")
     assert (await api.ask("GET", "/reports/gross-profit", None, reader)).status_code == 403
 

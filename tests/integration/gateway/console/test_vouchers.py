@@ -109,4 +109,4 @@ async def test_an_item_is_refunded_once_with_its_tax(http, orders_api, owner, ag
 
     assert [each.status_code for each in answers] == [403, 204, 409]
     assert "1 × Kopi Arabika 250g, Shipping fee" in await text_of(http, url, owner)
-    assert "Rp6.500" in await text_of(http, "/console/reports", owner)
+    assert "Rp6.500" in await text_of(http, "/console/reports/more", owner)

@@ -15,7 +15,7 @@ from tests.support.gateway.reports import books as books
 
 pytestmark = pytest.mark.private_database
 
-PAGE = "/console/reports?from=2026-03-01&to=2026-03-31"
+PAGE = "/console/reports/more?from=2026-03-01&to=2026-03-31"
 
 
 async def deliver(books, count, when, *, billable=True, category="service"):

@@ -5,7 +5,8 @@ import re
 import pytest
 
 from gateway.interface.console import navigation
-from gateway.interface.console.navigation import SETTINGS_PAGES
+from gateway.interface.console.navigation import MENU, SETTINGS_PAGES
+from tests.support.gateway.app import a_key
 from tests.support.gateway.console import INDONESIAN, console_member, text_of
 
 
@@ -36,11 +37,11 @@ async def test_a_page_opens_at_the_members_first_tab(http, gateway_db, shop, own
         [
             url
             for url in entries(await text_of(http, "/console/settings", who))
-            if "/guide" not in url
+            if url.startswith(("/console/settings/", "/console/account"))
         ]
         for who in (owner, admin, agent)
     ]
-    assert len(set(owners) - {"/console/setup"}) == 9
+    assert len(set(owners)) == 9
     assert (owners[-1], admins[-1]) == ("/console/settings/api-keys", "/console/settings/webhooks")
     assert agents == ["/console/account"]
     team = await text_of(http, "/console/settings/team", admin)
@@ -53,6 +54,29 @@ async def test_the_menu_leaves_out_what_is_for_programmers(http, owner):
     html = await text_of(http, "/console/products", owner)
     assert "/console/jobs" not in html
     assert "/console/price-lists" in entries(html)
+
+
+async def test_a_feature_joins_the_menu_once_it_is_used(http, gateway_db, shop, owner):
+    async def menu(url="/console/home"):
+        html = await text_of(http, url, owner)
+        return set(re.findall(r'class="nav-link [^"]*" href="/console/(\w+)"', html))
+
+    optional = {"tickets", "returns", "vouchers", "broadcasts"}
+    assert {page.name for page in MENU} - await menu() == optional
+    assert "tickets" in await menu("/console/tickets")
+    settings = entries(await text_of(http, "/console/settings", owner))
+    assert {f"/console/{name}" for name in optional} <= set(settings)
+    assert "/console/tickets" in entries(await text_of(http, "/console/search?q=tiket", owner))
+
+    key = await a_key(gateway_db, shop)
+    await http.post("/v1/crm/tickets", json={"subject": "Paket rusak"}, headers=key)
+
+    assert await menu() & optional == {"tickets"}
+    assert "/console/tickets" not in entries(await text_of(http, "/console/settings", owner))
+
+
+def test_no_setting_has_the_name_of_a_section():
+    assert not {page.label for page in MENU} & {page.label for page in SETTINGS_PAGES}
 
 
 async def test_a_step_of_the_checklist_has_no_tabs_and_leads_back_to_it(http, owner):

@@ -7,13 +7,16 @@ from playwright.async_api import expect
 
 from tests.support.browser import open_browser, without_waiting
 from tests.support.console import PHONE, page_problems
+from tests.support.gateway.console import console_member
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.served import served
 
 pytestmark = pytest.mark.browser
 
 
-async def test_hits_follow_the_typing_and_lead_to_a_page(gateway_db, orders_api, owner, tmp_path):
+async def test_hits_follow_the_typing_and_lead_to_a_page(
+    gateway_db, orders_api, shop, owner, tmp_path
+):
     order = await orders_api.confirmed()
     async with open_browser() as browser, served(gateway_db, media_dir=tmp_path) as url:
         context = await browser.new_context(viewport=PHONE, locale="id", service_workers="block")
@@ -21,6 +24,11 @@ async def test_hits_follow_the_typing_and_lead_to_a_page(gateway_db, orders_api,
         await context.add_cookies([cookie])
         page = await context.new_page()
         await page.goto(f"{url}/console/inbox")
+        unassigned = page.get_by_role("link", name="Belum ditugaskan")
+        await expect(unassigned).to_be_hidden()
+        await console_member(gateway_db, shop, "agent")
+        await page.reload()
+        await expect(unassigned).to_be_visible()
         typed = asyncio.Event()
 
         async def load_late(route):

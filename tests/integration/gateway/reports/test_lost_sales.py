@@ -63,7 +63,9 @@ async def test_reasons_come_with_their_chats_and_baskets(books, http, owner, age
     card = page.partition('data-report="lost-sales"')[2].partition("data-report=")[0]
     for text in (f"/console/inbox/{last.id}", "Rp75.000", "&lt;b&gt;Gamis", "boba"):
         assert text in card
-    assert "25%" in page.partition('data-report="ai-share"')[2].partition("data-report=")[0]
+    more = await text_of(http, PAGE.replace("?", "/more?"), owner)
+    assert "/console/reports/lost-sales.csv" in more
+    assert "25%" in more.partition('data-report="ai-share"')[2].partition("data-report=")[0]
     assert 'data-report="missed-searches"' not in page
     download = PAGE.replace("?", "/lost-sales.csv?")
     assert "Harga" in await text_of(http, download, owner | INDONESIAN)

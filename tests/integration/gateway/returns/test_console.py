@@ -93,7 +93,7 @@ async def test_a_faulty_dress_is_written_off_and_only_the_owner_refunds_it(
 
     assert [each.status_code for each in taps] == [204, 409]
     assert "Rp189.000 is refunded." in await text_of(http, url, agent)
-    assert "Rusak atau cacat" in await text_of(http, "/console/reports", owner | INDONESIAN)
+    assert "Rusak atau cacat" in await text_of(http, "/console/reports/more", owner | INDONESIAN)
 
 
 async def test_a_cheaper_exchange_shows_the_money_to_give_back(http, dresses, agent):

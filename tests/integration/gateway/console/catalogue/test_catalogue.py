@@ -148,10 +148,11 @@ async def test_reports_and_the_profile_show_a_sale(http, books, owner):
     march = "?from=2026-03-01&to=2026-03-31"
 
     page = (await http.get(f"/console/reports{march}", headers=owner)).text
-    assert "The AI found no good answer" in page
     assert "<strong>Rp145.000</strong>" in page
     assert "\N{MINUS SIGN}Rp5.000" in page
-    for address in set(re.findall(r'href="(/console/reports/[^"]+)"', page)):
+    more = (await http.get(f"/console/reports/more{march}", headers=owner)).text
+    assert "The AI found no good answer" in more
+    for address in set(re.findall(r'href="(/console/reports/(?!lost)[\w-]+\.csv[^"]+)"', more)):
         exported = await http.get(address.replace("&amp;", "&"), headers=owner)
         assert len(exported.text.splitlines()) > 1, address
     wrong = await http.get("/console/reports?from=2026-03-09&to=2026-03-01", headers=owner)
@@ -173,7 +174,8 @@ async def test_home_lists_what_waits_and_hides_figures_from_agents(http, books, 
     ]
 
     for page in (for_owner, for_agent):
-        assert re.findall(r'id="task-(\w+)"', page) == ["ai", "inbox", "print", "orders"]
+        assert re.findall(r'id="task-(\w+)"', page) == ["inbox", "print"]
+        assert "The AI could not answer" in page
     for owners_only in ("Money received", 'href="/console/setup"'):
         assert owners_only in for_owner
         assert owners_only not in for_agent

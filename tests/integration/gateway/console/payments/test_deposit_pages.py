@@ -64,12 +64,12 @@ async def test_a_rest_is_listed_and_reaches_home_when_overdue(http, orders_api, 
 
 async def test_a_part_paid_order_is_work_to_do(http, orders_api, owner):
     order = await part_paid(orders_api)
-    assert "Orders to prepare" in await text_of(http, "/console/home", owner)
+    assert "Parcels to pack" in await text_of(http, "/console/home", owner)
     assert order["number"] in await text_of(http, "/console/orders?status=paid", owner)
 
     await orders_api.must("POST", f"/orders/{order['id']}/prepare")
     home = await text_of(http, "/console/home", owner)
-    assert ("Orders to prepare" in home, "Orders to send or hand over" in home) == (False, True)
+    assert (home.count('id="task-'), "Parcels to pack" in home) == (1, True)
 
 
 async def test_a_part_paid_order_offers_no_refund_of_items(http, orders_api, owner):

@@ -112,7 +112,7 @@ async def test_the_report_and_the_export_tell_cash_on_delivery_from_other_cash(
 
     sales = {row["method"]: row["sales"]["amount"] for row in report["data"]}
     assert sales == {"cod": 145_000, "cash": 143_000, "bank_transfer": 145_000}
-    assert "COD" in await text_of(http, "/console/reports", owner)
+    assert "COD" in await text_of(http, "/console/reports/more", owner)
     export = (await orders_api.ask("GET", "/orders/export")).content.decode("utf-8-sig")
     rows = csv.DictReader(export.splitlines())
     assert {row["payment_method"]: int(row["total"]) for row in rows} == sales
@@ -131,7 +131,7 @@ async def test_a_cod_order_ends_in_cash_or_in_stock(http, orders_api, owner, age
     assert len((await orders_api.must("GET", "/orders?fulfilment_status=shipped"))["data"]) == 1
     for listing in ("/console/orders?cash=true", "/console/orders?status=shipped"):
         assert "COD, not paid" in await text_of(http, listing, owner)
-    assert "Cash and COD orders" in await text_of(http, "/console/home", owner)
+    assert "All caught up" in await text_of(http, "/console/home", owner)
     assert (await http.post(f"{page}/hand-over", headers=agent)).status_code == 403
 
     assert f"{page}/{end}" in await text_of(http, page, owner)

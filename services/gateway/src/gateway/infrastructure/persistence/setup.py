@@ -4,16 +4,21 @@ from collections.abc import Mapping
 from datetime import timedelta
 from typing import Any
 
-from sqlalchemy import text
+from sqlalchemy import exists, select, text
 
 from commerce_agent.domain.entities.channels.channel import PLAYGROUND_SESSION, Channel
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.delivery.routes import chosen_charge
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
+from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcasts
 from commerce_agent.infrastructure.persistence.delivery import to_delivery_rules
+from commerce_agent.infrastructure.persistence.returns.tables import returns
+from commerce_agent.infrastructure.persistence.tenants.members import memberships
 from commerce_agent.infrastructure.persistence.tenants.repository import insert_tenant, to_selling
+from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from commerce_agent.infrastructure.persistence.vouchers import vouchers
 from gateway.application.ports.setup import DemoParts, SetupProgress
 from shared.alerts import BACKUP_OVERDUE_SQL
 from shared.kernel.ids import TenantId
@@ -127,6 +132,19 @@ class SqlSetup:
         async with Transaction(self._database, tenant_id) as tx:
             row = (await tx.connection.execute(_DEMO_PARTS, {"tenant": tenant_id})).mappings().one()
         return DemoParts(**_flags(row), free_delivery=not _has_chosen_shipping(row))
+
+    async def unused_features(self, tenant_id: TenantId) -> frozenset[str]:
+        rows = {
+            table.name: select(table.c.id).where(table.c.tenant_id == tenant_id)
+            for table in (returns, vouchers, broadcasts, tickets, memberships)
+        }
+        # Returns and payments list the tickets that they open on their own pages.
+        rows["tickets"] = rows["tickets"].where(tickets.c.opened_by.not_in(("returns", "payments")))
+        rows["team"] = rows.pop("memberships").where(memberships.c.active).offset(1)
+        query = select(*(exists(each).label(name) for name, each in rows.items()))
+        async with Transaction(self._database, tenant_id) as tx:
+            used = (await tx.connection.execute(query)).mappings().one()
+        return frozenset(name for name in rows if not used[name])
 
     async def progress(self, tenant_id: TenantId) -> SetupProgress:
         async with Transaction(self._database, tenant_id) as tx:

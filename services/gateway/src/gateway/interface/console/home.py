@@ -1,13 +1,11 @@
 """The home page: what needs a person now, and today's figures."""
 
-from dataclasses import dataclass
+from collections import Counter
 from typing import Any, Final
 
 from fastapi import Response
 
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
-from commerce_agent.application.queries.packing_queries import PackingGroup
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.orders.pages import returns_waiting
 from gateway.interface.console.routing import console_router
@@ -21,31 +19,13 @@ _REFRESH_SECONDS: Final = 0.2
 """The page does not wait for a backlog of report totals."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Attention:
-    """Counts of what waits for the member. The page shows up to `MAX_COUNT`."""
-
-    numbers_down: int
-    model_failures: int
-    chats: int
-    to_prepare: int
-    to_ship: int
-    payments: int
-    tickets: int
-    proofs: int
-    cash_orders: int
-    overdue: int = 0
-    to_pack: int = 0
-    returns: int = 0
-
-
 @router.get("")
 async def home_page(view: CurrentView) -> Response:
     def shows(region: str, scope: Scope) -> bool:
         return view.region in (None, region) and view.caller.may(scope)
 
     values: dict[str, Any] = dict.fromkeys(("attention", "today", "setup"))
-    if shows("attention", Scope.CONVERSATIONS_READ):
+    if shows("attention", Scope.TENANT_READ):
         values["attention"] = await _attention(view)
     if shows("today", Scope.REPORTS_READ):
         values["today"] = await _today(view)
@@ -54,26 +34,27 @@ async def home_page(view: CurrentView) -> Response:
     return await view.page("console/home.html", max_count=MAX_COUNT, **values)
 
 
-async def _attention(view: View) -> Attention:
-    tenant = view.tenant_id
-    channels = await view.channel_queries.list(tenant)
-    orders = await view.order_overviews.count(tenant, (OrderStatus.PAID, OrderStatus.PROCESSING))
-    payments = await view.order_overviews.unsettled_payments(tenant, limit=MAX_COUNT)
-    unpaid = await view.payment_checks.counts(tenant)
-    return Attention(
-        numbers_down=sum(map(is_disconnected, channels.data)),
-        model_failures=await view.inbox_queries.model_failures(tenant),
-        chats=await view.inbox_queries.needs_person(tenant),
-        to_prepare=orders[OrderStatus.PAID] + unpaid.listed_as(OrderStatus.PAID),
-        to_ship=orders[OrderStatus.PROCESSING] + unpaid.listed_as(OrderStatus.PROCESSING),
-        to_pack=(await view.packing_queries.count(tenant))[PackingGroup.READY],
-        proofs=unpaid.to_check if view.caller.may_collect(Right.CHECK_PROOFS) else 0,
-        cash_orders=sum(unpaid.cash.values()),
-        payments=len(payments.data) if view.caller.has_right(Right.REFUND) else 0,
-        overdue=(await view.receivables.list(tenant, overdue_only=True, limit=1)).count,
-        returns=await returns_waiting(view),
-        tickets=await view.ticket_queries.unsolved(tenant),
-    )
+async def _attention(view: View) -> Counter[str]:
+    """Count the work that the member may do, each piece once. The page shows up to `MAX_COUNT`."""
+    tenant, caller = view.tenant_id, view.caller
+    counts: Counter[str] = Counter()
+    if caller.may(Scope.CONVERSATIONS_READ):
+        channels = await view.channel_queries.list(tenant)
+        counts["numbers_down"] = sum(map(is_disconnected, channels.data))
+        counts["chats"] = await view.inbox_queries.needs_person(tenant)
+        counts["model_failures"] = await view.inbox_queries.model_failures(tenant)
+    if caller.may(Scope.ORDERS_READ):
+        counts.update(await view.packing_queries.count(tenant))
+        counts["overdue"] = (await view.receivables.list(tenant, overdue_only=True, limit=1)).count
+        counts["returns"] = await returns_waiting(view)
+    if caller.may_collect(Right.CHECK_PROOFS):
+        counts["proofs"] = await view.payment_checks.count_to_check(tenant)
+    if caller.has_right(Right.REFUND):
+        payments = await view.order_overviews.unsettled_payments(tenant, limit=MAX_COUNT)
+        counts["payments"] = len(payments.data)
+    if caller.may(Scope.TICKETS_READ):
+        counts["tickets"] = await view.ticket_queries.unsolved(tenant, without_duplicates=True)
+    return counts
 
 
 async def _today(view: View) -> dict[str, Any]:

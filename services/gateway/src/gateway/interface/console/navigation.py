@@ -1,5 +1,6 @@
 """The console's menu and settings: their pages, and each tab with the scope that shows it."""
 
+from collections.abc import Set
 from dataclasses import dataclass, replace
 from typing import Final
 from urllib.parse import urljoin
@@ -40,6 +41,10 @@ class Page:
     def holds(self, path: str) -> bool:
         """Check whether an address is one of the tabs or lies below one."""
         return any(f"{path}/".startswith(f"{tab.url}/") for tab in self.tabs)
+
+    def is_in_menu(self, unused: Set[str], path: str) -> bool:
+        """Leave an unused feature to the settings and the search, except while it is open."""
+        return self.name not in unused or self.holds(path)
 
 
 def _page(name: str, label: str, *tabs: Link) -> Page:
@@ -106,7 +111,7 @@ SETTINGS_PAGES: Final = (
     ),
     _page(
         "payment-methods",
-        N_("Payments"),
+        N_("Ways to pay"),
         Link(
             "settings/payment-methods",
             N_("Payment methods"),

@@ -1,16 +1,19 @@
-"""The reports page, and the download of each report's numbers."""
+"""The two pages of reports, and the download of each report's numbers."""
 
 from collections import Counter
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Annotated, Any, Final
 
 from fastapi import Query, Response
 
+from commerce_agent.application.ports.cash_book import CashBookFilter
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.reports.lost_sales import LostReason
-from commerce_agent.application.services.reports.report_service import Reports
+from commerce_agent.application.services.reports.report_service import Reports, ReportService
 from commerce_agent.domain.value_objects.reports.period import BadPeriod, Interval, Period
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
@@ -19,7 +22,7 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.controllers.crm.reports.report_controller import REPORTS, download
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.i18n.errors import error_message
-from gateway.interface.i18n.translations import N_
+from gateway.interface.i18n.translations import _
 from shared.kernel.errors import NotFound
 
 router = console_router("/console/reports", Scope.REPORTS_READ)
@@ -27,46 +30,39 @@ router = console_router("/console/reports", Scope.REPORTS_READ)
 FirstDay = Annotated[str, Query(alias="from")]
 LastDay = Annotated[str, Query(alias="to")]
 
-_PRESETS: Final = {
-    1: N_("Today"),
-    7: N_("7 days"),
-    30: N_("30 days"),
-    90: N_("90 days"),
-    365: N_("1 year"),
-}
+_MAIN: Final = ("sales", "charges", "gross-profit", "top-products", "lost-sales", "missed-searches")
+_NOT_UNDER_MORE: Final = ("lost-sales", "missed-searches", "ai-cost")  # "costs" has the AI's cost
 _MAX_EXPORTED_ROWS: Final = 200
 _REFRESH_SECONDS: Final = 5.0
 
 
 @router.get("")
 async def reports_page(view: CurrentView, first: FirstDay = "", last: LastDay = "") -> Response:
-    problem = ""
-    try:
-        reports = await _open(view, first, last)
-    except BadPeriod as error:
-        problem, reports = error_message(error), await _open(view, "", "")
-    reports = reports.by(_readable_interval(reports.period))
-    values: dict[str, Any] = {
-        name.replace("-", "_"): await kind.read(reports)
-        for name, kind in REPORTS.items()
-        if view.caller.may(kind.scope) and name != "ai-cost"  # "costs" includes it
-    }
+    values = await _read(view, view.reports, first, last, _MAIN)
+    reports = values["reports"]
+    period = reports.period
+    book = await view.cash_book.open(view.tenant_id, period.first, period.last, CashBookFilter())
     lost, missed = values["lost_sales"].rows, values["missed_searches"].rows
     demand = Counter({(row.reason, item): n for row in lost for item, n in row.asked_for.items()})
     demand |= Counter({(LostReason.NOT_SOLD_HERE, row.query): row.searches for row in missed})
     return await view.page(
-        "console/reports/page.html",
-        reports=reports,
-        problem=problem,
+        "console/reports/overview.html",
         unmet_demand=demand.most_common(),
-        presets=[
-            (label, Period(reports.today - timedelta(days=days - 1), reports.today))
-            for days, label in _PRESETS.items()
-        ],
+        cash=await book.totals(),
         before=(await reports.previous.sales()).total,
         owed=await view.receivables.list(view.tenant_id, limit=1),
-        month_costs=(await reports.this_month.costs()).total,
         **values,
+    )
+
+
+@router.get("/more")
+async def more_reports_page(
+    view: CurrentView, service: Service[ReportService], first: FirstDay = "", last: LastDay = ""
+) -> Response:
+    values = await _read(view, service, first, last, REPORTS.keys() - _NOT_UNDER_MORE)
+    month_costs = (await values["reports"].this_month.costs()).total
+    return await view.page(
+        "console/reports/page.html", month_costs=month_costs, has_downloads=True, **values
     )
 
 
@@ -77,20 +73,48 @@ async def export_report(
     if name not in REPORTS:
         raise NotFound
     view.require(REPORTS[name].scope)
-    reports = await _open(view, first, last, limit=_MAX_EXPORTED_ROWS)
+    reports = await _open(view, view.reports, first, last, limit=_MAX_EXPORTED_ROWS)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.REPORT, name)
     files = TranslatedFiles(name)
     return await download(replace(view.reports, files=files), reports, name, SheetFormat.CSV)
 
 
-async def _open(view: View, first: str, last: str, limit: int = 10) -> Reports:
+async def _read(
+    view: View, service: ReportService, first: str, last: str, names: Iterable[str]
+) -> dict[str, Any]:
+    """Return the named reports that the member may see, and the choice of periods."""
+    problem = ""
+    try:
+        reports = await _open(view, service, first, last)
+    except BadPeriod as error:
+        problem, reports = error_message(error), await _open(view, service, "", "")
+    reports = reports.by(_readable_interval(reports.period))
+    return {"reports": reports, "problem": problem, "presets": _presets(reports.today)} | {
+        name.replace("-", "_"): await REPORTS[name].read(reports)
+        for name in names
+        if view.caller.may(REPORTS[name].scope)
+    }
+
+
+def _presets(today: date) -> list[tuple[str, Period]]:
+    month_end = today.replace(day=1) - timedelta(days=1)
+    return [
+        (_("Today"), Period(today, today)),
+        (_("7 days"), Period(today - timedelta(days=6), today)),
+        (_("30 days"), Period(today - timedelta(days=29), today)),
+        (_("This month"), Period(today.replace(day=1), today)),
+        (_("Last month"), Period(month_end.replace(day=1), month_end)),
+    ]
+
+
+async def _open(
+    view: View, service: ReportService, first: str, last: str, limit: int = 10
+) -> Reports:
     try:
         days = [date.fromisoformat(text) if text else None for text in (first, last)]
     except ValueError as error:
         raise BadPeriod from error
-    return await view.reports.open(
-        view.tenant_id, *days, limit=limit, refresh_seconds=_REFRESH_SECONDS
-    )
+    return await service.open(view.tenant_id, *days, limit=limit, refresh_seconds=_REFRESH_SECONDS)
 
 
 def _readable_interval(period: Period) -> Interval:

@@ -22,13 +22,17 @@ class ShopStatus:
     demo_parts: DemoParts = field(default_factory=DemoParts)
     """What real customers get. Nothing, while no number is connected."""
     backup_overdue: bool = False
+    unused_features: frozenset[str] = frozenset()
 
 
 async def load_status(container: Container, caller: Caller, tenant_id: TenantId) -> ShopStatus:
     """Load the status with the member's visibility."""
     helpdesk = container.desk_for(caller.viewer)
-    needs_person = await helpdesk.inbox_queries.needs_person(tenant_id)
-    counts = {"inbox": needs_person, "tickets": await helpdesk.ticket_queries.unsolved(tenant_id)}
+    counts = {}
+    if caller.may(Scope.CONVERSATIONS_READ):
+        counts["inbox"] = await helpdesk.inbox_queries.needs_person(tenant_id)
+    if caller.may(Scope.TICKETS_READ):
+        counts["tickets"] = await helpdesk.ticket_queries.unsolved(tenant_id)
     if caller.may_collect(Right.CHECK_PROOFS):
         counts["orders"] = await container.payment_checks.count_to_check(tenant_id)
     channels = await container.channel_queries.list(tenant_id)
@@ -39,6 +43,7 @@ async def load_status(container: Container, caller: Caller, tenant_id: TenantId)
     return ShopStatus(
         demo_parts=await container.setup.queries.demo_parts(tenant_id) if is_live else DemoParts(),
         counts=counts,
+        unused_features=await container.setup.queries.unused_features(tenant_id),
         backup_overdue=caller.may(Scope.TENANT_WRITE)
         and await container.setup.queries.is_backup_overdue(tenant_id),
         disconnected=[channel for channel in channels.data if is_disconnected(channel)],

@@ -1,0 +1,94 @@
+"""The first page of reports adds up, and Home counts each piece of work once."""
+
+import re
+from datetime import timedelta
+from zoneinfo import ZoneInfo
+
+from commerce_agent.application.services.reports.report_service import Reports
+from shared.kernel.clock import utc_now
+from tests.integration.gateway.reports.test_profit import shirts as shirts
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.console import text_of
+
+
+def lines(page, name):
+    """Return the labels and signed amounts of a card's sum."""
+    card = page.partition(f'data-report="{name}"')[2].partition("</dl>")[0]
+    found = re.findall(r"<dt[^>]*>\s*([^<]*?)\s*</dt>\s*<dd[^>]*>\s*(.*?)\s*</dd>", card)
+    return [(k, int(re.sub(r"[Rp.]", "", v.replace("\N{MINUS SIGN}", "-")))) for k, v in found]
+
+
+async def work(shop, member):
+    home = await text_of(shop.http, "/console/home", member)
+    return dict(re.findall(r'id="task-(\w+)".*?class="badge \w+">(\d+)<', home, re.DOTALL))
+
+
+async def test_deposits_a_cancellation_and_an_exchange_add_up(shirts, owner):
+    await shirts.pay(await shirts.placed(M=4), 250_000, "bank_transfer", allow_partial=True)
+    for keeps, amount in ((False, 65_000), (True, 20_000)):
+        order = await shirts.placed(M=1)
+        await shirts.pay(order, amount, "bank_transfer", allow_partial=True)
+        await shirts.do(order, "cancel", keep_deposit=keeps)
+    swap = await shirts.received(await shirts.shipped(M=1), "M", "L")
+    await shirts.step(swap, "replace")
+    await shirts.refund(await shirts.paid(M=2), units=1)
+
+    page = await text_of(shirts.http, "/console/reports", owner)
+
+    assert "Paid orders: 2, on average Rp150.000" in page
+    assert lines(page, "sales") == [
+        ("Sales", 300_000),
+        ("Deposits on open orders", 250_000),
+        ("Deposits kept", 20_000),
+        ("Overpaid or cancelled", 65_000),
+        ("Refunds", -100_000),
+        ("Money received", 535_000),
+    ]
+    assert [amount for _, amount in lines(page, "cash")] == [335_000, 200_000, 535_000]
+    book = await text_of(shirts.http, "/console/payments?tab=received", owner)
+    assert re.search(r'data-key="bank_transfer">\s*Rp335.000', book)
+    assert lines(page, "gross-profit")[:2] == [("Sales", 300_000), ("Deposits kept", 20_000)]
+    *parts, profit = (amount for _, amount in lines(page, "gross-profit"))
+    assert (sum(parts), profit) == (profit, (await shirts.profits())[1])
+    assert (page.count("data-report="), ".csv" in page) == (4, False)
+
+
+async def test_an_empty_first_page_has_no_card_and_reads_no_other_report(
+    http, owner, gateway_db, shop, monkeypatch
+):
+    read, series = [], Reports._series
+
+    async def spy(self, row_of, *metrics, **more):
+        read.extend(metrics)
+        return await series(self, row_of, *metrics, **more)
+
+    monkeypatch.setattr(Reports, "_series", spy)
+    page = await text_of(http, "/console/reports", owner)
+
+    assert "data-report=" not in page
+    assert "sales" in read
+    assert not {"funnel", "outcomes", "responses", "ai_cost", "ratings"} & set(read)
+    last = utc_now().astimezone(ZoneInfo("Asia/Jakarta")).date().replace(day=1) - timedelta(days=1)
+    assert re.search(rf'from={last.replace(day=1)}&amp;to={last}"\s*>Last month', page)
+
+
+async def test_home_leaves_out_the_tickets_of_its_other_lines(shirts, owner):
+    await shirts.request(await shirts.shipped(M=1), "M")
+    await shirts.pay(await shirts.paid(M=1), 50_000, "bank_transfer", as_unapplied=True)
+    tickets = (await shirts.http.get("/v1/crm/tickets", headers=shirts.key)).json()["data"]
+    assert len(tickets) == 2
+    once = {"print": "1", "returns": "1", "payments": "1"}
+    assert await work(shirts, owner) == once
+
+    await shirts.http.post("/v1/crm/tickets", json={"subject": "Komplain"}, headers=shirts.key)
+
+    assert await work(shirts, owner) == once | {"tickets": "1"}
+
+
+async def test_the_previews_show_an_ordinary_order(http, owner):
+    url = "/console/settings/notifications"
+    for occasion in ("order.paid", "order.shipped"):
+        text = "{{ amount }} {{ money_note? }} {{ cash_due? }}"
+        shown = await http.post(f"{url}/{occasion}/id/preview", data={"text": text}, headers=owner)
+        assert re.findall(r"Rp[\d.]+", shown.text) == ["Rp143.000"]
+    assert (await text_of(http, f"{url}?language=id", owner)).count("akan kami kembalikan") == 1
