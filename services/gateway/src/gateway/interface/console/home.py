@@ -45,6 +45,7 @@ async def _attention(view: View) -> Counter[str]:
         counts["model_failures"] = await view.inbox_queries.model_failures(tenant)
     if caller.may(Scope.ORDERS_READ):
         counts.update(await view.packing_queries.count(tenant))
+    if caller.may(Scope.ORDERS_WRITE):
         counts["overdue"] = (await view.receivables.list(tenant, overdue_only=True, limit=1)).count
         counts["returns"] = await returns_waiting(view)
     if caller.may_collect(Right.CHECK_PROOFS):
