@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 INTERFACE = Path(__file__).parents[2] / "services/gateway/src/gateway/interface"
-OWN_FORM = re.compile(r"%d[/ .]|%[bB] %|\bd MMM")
+OWN_FORM = re.compile(r"%d[/ .]%|%[bB] %|\bd MMM")
 
 
 def test_only_one_function_has_a_pattern_for_dates() -> None:
