@@ -56,8 +56,6 @@ async def test_an_order_and_a_waiting_chat_on_a_phone(stack, browser):
         errors.clear()
         await dialog.get_by_label("Amount received").fill("36rb")
         await press(dialog, "Record payment")
-        await press(page, "Start preparing")
-        await expect(page.get_by_role("button", name="Start preparing")).to_have_count(0)
         await press(page, "Ship the order")
         await dialog.get_by_label("Tracking number").fill("JNE 123")
         await press(dialog, "Mark as shipped")

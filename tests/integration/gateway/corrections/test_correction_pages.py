@@ -75,7 +75,7 @@ async def test_a_request_is_edited_and_saved_on_a_phone(gateway_db, clothes, own
         await page.get_by_label("Quantity of Kebaya").fill("2")
         await page.keyboard.press("Tab")
         await shows("#order-total", "Rp200.000 to pay")
-        await page.get_by_role("button", name="Save the correction").click()
+        await page.get_by_role("button", name="Save the changes").click()
         await shows(".next-step", "Rp200.000 is still due")
         await context.close()
 

@@ -186,7 +186,7 @@ async def test_one_is_entered_and_corrected_on_a_phone(gateway_db, clothes, agen
         await page.wait_for_url(lambda address: "/new" not in address)
         await page.goto(f"{page.url}/correct")
         await enter(1, "Bungkus kado", "10.000", "Rp360.000")
-        await page.get_by_role("button", name="Save the correction").click()
+        await page.get_by_role("button", name="Save the changes").click()
         await page.wait_for_url(lambda address: "/correct" not in address)
 
     [order] = (await clothes.must("GET", "/orders"))["data"]

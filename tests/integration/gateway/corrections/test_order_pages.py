@@ -44,7 +44,7 @@ async def test_a_rare_action_is_in_the_menu_on_a_phone(gateway_db, clothes, owne
         await context.add_cookies([cookie])
         page = await context.new_page()
         await page.goto(f"{url}/console/orders/{order['id']}")
-        await expect(page.locator(".next-step .primary")).to_have_text("Start preparing")
+        await expect(page.locator(".next-step .primary")).to_have_text("Ship the order")
 
         await page.get_by_role("button", name="More actions").click()
         assert await page_problems(page) == []

@@ -106,7 +106,7 @@ async def test_staff_change_an_order_once_with_options_and_notes(http, orders_ap
     item = await offer(orders_api)
     order = await orders_api.confirmed(2)
     start = f"/console/orders/new?replaces={order['id']}"
-    assert start in await text_of(http, f"/console/orders/{order['id']}", agent)
+    assert start in await text_of(http, f"/console/orders/{order['id']}/correct", agent)
     assert "Boba +Rp5.000" in await text_of(http, start, agent)
     form = {
         "order_id": str(new_id()),

@@ -51,9 +51,11 @@ async def test_a_cake_goes_from_its_deposit_to_the_cash_book(gateway_db, orders_
         await shows(".next-step", "Rp140.000 is still due")
 
         await page.goto(f"{url}/console/orders")
-        await page.get_by_role("link", name="Owed to you").click()
+        await page.get_by_role("link", name="Unpaid").click()
+        await page.get_by_role("link", name="still owed Rp140.000").click()
         await shows("#payments table", "Rp140.000")
         await page.locator("#payments .row-link").click()
+        await press("More actions")
         await press("Start preparing")
         await shows(".next-step", "Being prepared")
         await press("Mark as ready for pick-up")

@@ -193,8 +193,9 @@ async def test_a_proof_is_booked_with_the_amount_that_came(http, orders_api, sho
     await prove()
 
     assert (await orders_api.ask("POST", f"{url}/approve-proof", {"amout": 1})).status_code == 422
-    for amount in ("0", "1.000", "900.000.000", "banyak"):
-        assert set(field_errors(await approve(data={"amount": amount}))) == {"amount"}
+    choices = {"1.000": "allow_partial", "900.000.000": "allow_overpayment"}
+    for amount, field in ({"0": "amount", "banyak": "amount"} | choices).items():
+        assert set(field_errors(await approve(data={"amount": amount}))) == {field}
     form = {"amount": "1rb", "allow_partial": "true", "paid_at": "2020-01-02T09:30"}
     assert (await approve(data=form)).status_code == 204
     await prove()

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from enum import StrEnum
 from typing import Any, Final, Protocol
 
 from commerce_agent.application.queries.page import Page
@@ -25,6 +26,14 @@ class BadPeriod(Invalid):
     message = "The first day must not be after the last day."
 
 
+class OrderTab(StrEnum):
+    """The order list's groups, which do not overlap. Cash, COD and credit orders are to send."""
+
+    UNPAID = "unpaid"
+    TO_SEND = "to_send"
+    SENT = "sent"
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OrderFilter:
     """Filters for a list of orders. Raises `BadPeriod`."""
@@ -34,7 +43,8 @@ class OrderFilter:
     """With ``last_day``: the days on which the order was placed, in the shop's time zone."""
     last_day: date | None = None
     search: str = ""
-    """Part of the order's number, or of the customer's name or phone number."""
+    """Part of the order's number, or of the customer's or recipient's name or phone number."""
+    tab: OrderTab | None = None
     customer_id: CustomerId | None = None
     include_tests: bool = True
     only_tests: bool = False
@@ -130,6 +140,14 @@ class OrderOverviews(Protocol):
         self, tenant_id: TenantId, statuses: Sequence[OrderStatus]
     ) -> Mapping[OrderStatus, int]:
         """Count the placed orders in each status, without test orders, up to `MAX_COUNT`."""
+        ...
+
+    async def count_tabs(self, tenant_id: TenantId, which: OrderFilter) -> Mapping[OrderTab, int]:
+        """Count the filter's orders in the two tabs that hold work, up to `MAX_COUNT`."""
+        ...
+
+    async def uses_preparing(self, tenant_id: TenantId) -> bool:
+        """Check whether staff marked one of the shop's latest orders as being prepared."""
         ...
 
     async def find_replacement(self, order: Order) -> Order | None:

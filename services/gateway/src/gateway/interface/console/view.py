@@ -92,7 +92,7 @@ class View(Services):
     async def page(self, template: str, /, **values: Any) -> Response:
         """Render a template that extends ``console/layout.html``."""
         if self.region:
-            return region_of(template, self.region, **self._context(), status=None, **values)
+            return region_of(template, self.region, status=None, **(self._context() | values))
         return self.fragment(template, status=await self.status(), **values)
 
     def progress(self, order: Order, facts: OrderFacts | None = None) -> Progress:

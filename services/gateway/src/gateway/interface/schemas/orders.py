@@ -485,7 +485,7 @@ async def order_filter(
         str,
         Query(
             max_length=limits.SEARCH,
-            description="Part of the order number, customer name or phone.",
+            description="Part of the order number, or a customer's or recipient's name or phone.",
         ),
     ] = "",
     fulfilment_status: FulfilmentStatus | None = None,

@@ -18,7 +18,7 @@ from commerce_agent.application.services.payments.escalations import (
     escalate_missing_account,
     escalate_no_way_to_pay,
 )
-from commerce_agent.application.services.payments.methods import direct_methods
+from commerce_agent.application.services.payments.methods import direct_methods, has_provider
 from commerce_agent.application.services.payments.refunds import (
     NotPaid,
     RefundRequest,
@@ -165,6 +165,13 @@ class PaymentService:
         if payment.is_recorded:
             return payment
         return (await self.checks.check(tenant_id, payment_id)).payment
+
+    async def offers_link(self, order: Order) -> bool:
+        """Check that the shop or the order uses a provider, and that an account can take it."""
+        async with self.uow(order.tenant_id) as uow:
+            methods = (await uow.tenants.get(order.tenant_id)).payment_settings.methods
+            used = (*methods, order.payment_method or PaymentMethod.LINK)
+            return any(each.needs_provider for each in used) and await has_provider(uow, order)
 
     async def ask_staff_to_collect(
         self,

@@ -31,6 +31,8 @@ class OrderFacts:
     returns: Collection[Return] = ()
     is_replaced: bool = False
     """A changed order has taken its place."""
+    uses_preparing: bool = True
+    """False if the shop skips that step, which is then the least likely one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -56,7 +58,8 @@ def progress_of(order: Order, rights: Rights, facts: OrderFacts) -> Progress:
         for action, needed, is_allowed in _RULES
         if needed in rights and is_allowed(order, facts)
     )
-    usual = tuple(each for each in _usual(order, stage) if each in actions)
+    steps = (each for each in _usual(order, stage) if each in actions)
+    usual = tuple(sorted(steps, key=lambda e: e is Action.PREPARE and not facts.uses_preparing))
     is_early = stage.is_to_pack and order.ready is not None and facts.now < order.ready.starts_at
     postponed = {Action.SHIP, Action.HAND_OVER} if is_early else set()
     if is_refunding(order, facts.payments):

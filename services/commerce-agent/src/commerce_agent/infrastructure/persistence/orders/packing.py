@@ -11,27 +11,16 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.shipment import ShipmentProblem, ShipmentStatus
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.order_status import (
-    TO_FULFIL_STATUSES,
-    FulfilmentStatus,
-    OrderStatus,
-)
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
-from commerce_agent.infrastructure.persistence.orders.queries import RUNS_UNPAID, overview_page
+from commerce_agent.infrastructure.persistence.orders.queries import TO_SEND, overview_page
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.shipments import shipments
 from shared.kernel.ids import TenantId
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 
-_IN_SHOP = (
-    orders.c.confirmed_at.is_not(None),
-    orders.c.status.in_([OrderStatus.CONFIRMED, *TO_FULFIL_STATUSES]),
-    (orders.c.status != OrderStatus.CONFIRMED) | RUNS_UNPAID,
-    ~orders.c.awaits_deposit,
-    orders.c.fulfilment_status.in_([each for each in FulfilmentStatus if not each.is_dispatched]),
-)
 _IS_PICK_UP = orders.c.delivery["method"].astext == DeliveryMethod.PICK_UP.value
 _AGREED_TIME = cast(orders.c.delivery["scheduled_for"].astext, DateTime(timezone=True))
 
@@ -88,7 +77,7 @@ def _oldest_first(tenant_id: TenantId, group: PackingGroup) -> Select[Any]:
         orders.c.fulfilment_status == FulfilmentStatus.SHIPPED,
         (orders.c.tracking == "") | is_booked,
     )
-    is_waiting = orders.c.id.in_(of_shop.where(*_IN_SHOP).union_all(not_sent))
+    is_waiting = orders.c.id.in_(of_shop.where(TO_SEND).union_all(not_sent))
     return (
         select(orders)
         .where(orders.c.tenant_id == tenant_id, is_waiting, ~orders.c.is_test, in_group[group])

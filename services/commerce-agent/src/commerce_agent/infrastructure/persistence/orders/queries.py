@@ -3,22 +3,27 @@
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date, datetime, time
+from typing import Any
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, RowMapping, false, func, or_, select, text
+from sqlalchemy import ColumnElement, RowMapping, Select, Text, and_, false, func, or_, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.order_queries import (
     MAX_COUNT,
     OrderFilter,
     OrderOverview,
+    OrderTab,
     TimelineEntry,
 )
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.events.order_events import OrderPrepared
 from commerce_agent.domain.services.orders.progress import OrderFacts
+from commerce_agent.domain.value_objects import order_status
 from commerce_agent.domain.value_objects.customers.phone import phone_search_digits
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
@@ -30,9 +35,10 @@ from commerce_agent.infrastructure.persistence.orders.repository import (
     select_replacement,
     with_lines,
 )
-from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.orders.tables import HAS_RECIPIENT, orders
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import UNSETTLED, payments
+from commerce_agent.infrastructure.persistence.shipments import shipments
 from commerce_agent.infrastructure.persistence.tables import conversations, customers
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.tables import domain_events, tenants
@@ -42,8 +48,24 @@ ORDER_NUMBER = re.compile(r"[A-Z0-9]*[A-Z][A-Z0-9]*-\d{4}-\d{4,}")
 ORDER_NUMBER_PART = re.compile(r"(?!.*\d{7})[A-Z0-9-]*[\d-][A-Z0-9-]*")
 """Looking for a part reads all of the shop's orders, so names and phone numbers skip it."""
 RUNS_UNPAID = orders.c.awaits_cash | orders.c.is_on_credit
+_IS_PLACED = orders.c.confirmed_at.is_not(None)
+_IS_CONFIRMED = orders.c.status == OrderStatus.CONFIRMED
+_HAS_LEFT = orders.c.fulfilment_status.in_([e for e in FulfilmentStatus if e.is_dispatched])
+TO_SEND = and_(
+    _IS_PLACED,
+    orders.c.status.in_([OrderStatus.CONFIRMED, *order_status.TO_FULFIL_STATUSES]),
+    ~_IS_CONFIRMED | RUNS_UNPAID,
+    ~orders.c.awaits_deposit,
+    ~_HAS_LEFT,
+)
+_TABS = {
+    OrderTab.UNPAID: _IS_CONFIRMED & ~_HAS_LEFT & ~TO_SEND,
+    OrderTab.TO_SEND: TO_SEND,
+    OrderTab.SENT: _HAS_LEFT & (_IS_CONFIRMED | orders.c.status.in_(order_status.PAID_STATUSES)),
+}
+_RECENT_ORDERS = 50
 _MIN_TRACKING_DIGITS = 6
-_MAX_LISTED_CUSTOMERS = 200
+_MAX_LISTED_IDS = 200
 _FIRST_DAY, _LAST_DAY = date(2000, 1, 1), date(9000, 1, 1)
 """Days are clamped to these, because the extremes overflow in a time zone conversion."""
 
@@ -58,7 +80,7 @@ async def order_conditions(
     connection: AsyncConnection, tenant_id: TenantId, which: OrderFilter
 ) -> list[ColumnElement[bool]]:
     """Translate the filter into conditions on `orders`."""
-    conditions: list[ColumnElement[bool]] = []
+    conditions = [_TABS[which.tab]] if which.tab else []
     if which.statuses:
         matches = [orders.c.status == each.value for each in which.statuses]
         if which.cash_in_statuses:
@@ -100,8 +122,8 @@ async def _matches(
     number = search.upper()
     if ORDER_NUMBER.fullmatch(number):
         return orders.c.number == number
-    matches = await _of_customers(connection, tenant_id, search)
-    # Tracking numbers have no index, so they are read only if no customer was found.
+    matches = await _of_people(connection, tenant_id, search)
+    # Tracking numbers have no index, so they are read only if no person was found.
     if matches.compare(false()) and sum(map(str.isdigit, search)) >= _MIN_TRACKING_DIGITS:
         matches = orders.c.tracking.icontains(search, autoescape=True)
     if ORDER_NUMBER_PART.fullmatch(number):
@@ -109,19 +131,28 @@ async def _matches(
     return matches
 
 
-async def _of_customers(
+async def _of_people(
     connection: AsyncConnection, tenant_id: TenantId, search: str
 ) -> ColumnElement[bool]:
-    """Match by name or phone number. A few customers are listed by id, for the index on it."""
-    matches = customers.c.name.icontains(search, autoescape=True)
-    digits = phone_search_digits(search) or ""
-    if len(digits) >= 3:  # "0042" is the end of an order number
-        matches |= customers.c.phone.contains(digits)
-    query = select(customers.c.id).where(customers.c.tenant_id == tenant_id, matches)
-    found = (await connection.scalars(query.limit(_MAX_LISTED_CUSTOMERS + 1))).all()
-    if len(found) > _MAX_LISTED_CUSTOMERS:
-        return orders.c.customer_id.in_(query)
-    return orders.c.customer_id.in_(found) if found else false()
+    """Match a customer's or a recipient's name or phone number. A few are listed, for the indexes.
+
+    Under row-level security no index serves ``->>`` or ``ILIKE``, so a partial index limits the
+    search for recipients to the orders that have one.
+    """
+    digits, to = phone_search_digits(search) or "", orders.c.delivery
+    with_recipient = select(orders.c.id).where(text(f"({HAS_RECIPIENT})")).correlate(None)
+    conditions: list[ColumnElement[bool]] = []
+    for key, rows, name, phone in (
+        (orders.c.customer_id, select(customers.c.id), customers.c.name, customers.c.phone),
+        (orders.c.id, with_recipient, to["recipient_name"].astext, to["recipient_phone"].astext),
+    ):
+        matches = name.icontains(search, autoescape=True)
+        if len(digits) >= 3:  # "0042" is the end of an order number
+            matches |= phone.contains(digits)
+        query = rows.filter_by(tenant_id=tenant_id).where(matches)
+        if found := (await connection.scalars(query.limit(_MAX_LISTED_IDS + 1))).all():
+            conditions.append(key.in_(query if len(found) > _MAX_LISTED_IDS else found))
+    return or_(*conditions) if conditions else false()
 
 
 class SqlOrderQueries(SqlQueries):
@@ -163,7 +194,6 @@ class SqlOrderQueries(SqlQueries):
         return Page(tuple(found), page.next_cursor)
 
 
-_IS_PLACED = orders.c.confirmed_at.is_not(None)
 _MINOR_EVENTS = ("order.started", "order.line_set", "order.repriced", "order.hold_extended")
 _LATEST_CONVERSATION = (
     select(conversations.c.id)
@@ -172,6 +202,16 @@ _LATEST_CONVERSATION = (
     .limit(1)
     .scalar_subquery()
 )
+
+
+def _latest(tenant_id: TenantId) -> Select[Any]:
+    placed = select(orders.c.id).where(orders.c.tenant_id == tenant_id, _IS_PLACED)
+    return placed.order_by(orders.c.confirmed_at.desc())
+
+
+def _count(tenant_id: TenantId, *where: ColumnElement[bool]) -> ColumnElement[int]:
+    rows = _latest(tenant_id).where(*where).limit(MAX_COUNT)
+    return select(func.count()).select_from(rows.subquery()).scalar_subquery()
 
 
 class SqlOrderOverviews(SqlQueries):
@@ -206,18 +246,25 @@ class SqlOrderOverviews(SqlQueries):
     async def count(
         self, tenant_id: TenantId, statuses: Sequence[OrderStatus]
     ) -> Mapping[OrderStatus, int]:
-        def capped(status: OrderStatus) -> ColumnElement[int]:
-            rows = (
-                select(orders.c.id)
-                .where(orders.c.tenant_id == tenant_id, orders.c.status == status.value, _IS_PLACED)
-                .where(~orders.c.is_test)
-                .order_by(orders.c.confirmed_at.desc())
-                .limit(MAX_COUNT)
-            )
-            return select(func.count()).select_from(rows.subquery()).scalar_subquery()
+        counts = (_count(tenant_id, orders.c.status == e, ~orders.c.is_test) for e in statuses)
+        row = (await self._execute(tenant_id, select(*counts))).one()
+        return dict(zip(statuses, row, strict=True))
 
-        counts = (await self._execute(tenant_id, select(*map(capped, statuses)))).one()
-        return dict(zip(statuses, counts, strict=True))
+    async def count_tabs(self, tenant_id: TenantId, which: OrderFilter) -> Mapping[OrderTab, int]:
+        tabs = (OrderTab.UNPAID, OrderTab.TO_SEND)
+        async with Transaction(self._database, tenant_id) as tx:
+            where = await order_conditions(tx.connection, tenant_id, replace(which, tab=None))
+            query = select(*(_count(tenant_id, _TABS[each], *where) for each in tabs))
+            return dict(zip(tabs, (await tx.connection.execute(query)).one(), strict=True))
+
+    async def uses_preparing(self, tenant_id: TenantId) -> bool:
+        recent = _latest(tenant_id).limit(_RECENT_ORDERS).subquery()
+        is_booked = select(shipments).filter_by(tenant_id=tenant_id, order_id=recent.c.id).exists()
+        # Booking a courier also marks its order, without staff choosing the step.
+        keys = select(recent.c.id.cast(Text)).where(~is_booked)
+        events = select(domain_events).filter_by(tenant_id=tenant_id, name=OrderPrepared.name)
+        query = select(events.where(domain_events.c.order_key.in_(keys)).exists())
+        return bool((await self._execute(tenant_id, query)).scalar_one())
 
     async def find_replacement(self, order: Order) -> Order | None:
         async with Transaction(self._database, order.tenant_id) as tx:

@@ -21,6 +21,7 @@ from shared.persistence.metadata import belongs_to, metadata, sql_list, tenant_i
 
 IS_STALE = "derived_version <> version or derived_paid <> paid"
 """True for an order that has changed since its derived columns were written."""
+HAS_RECIPIENT = "(delivery ->> 'recipient_name') <> '' or (delivery ->> 'recipient_phone') <> ''"
 
 orders = Table(
     "orders",
@@ -142,6 +143,7 @@ orders = Table(
         "id",
         postgresql_where=text("is_on_credit or awaits_cash or awaits_remittance"),
     ),
+    Index("ix_orders_with_recipient", "tenant_id", postgresql_where=text(HAS_RECIPIENT)),
     Index("ix_orders_stale", "tenant_id", "id", postgresql_where=text(IS_STALE)),
     Index("ix_orders_holds", "expires_at", postgresql_where=text("status = 'confirmed'")),
 )

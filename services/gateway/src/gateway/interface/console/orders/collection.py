@@ -117,21 +117,21 @@ async def approve(
 
 
 def _approval_error(error: DomainError) -> FieldError:
-    """Explain a refused approval, and name the choice that books the money anyway."""
+    """Explain a refused approval, beside the choice that books the money anyway."""
     keep = _("Tick “Keep it as the customer's money” to refund it or use it for another order.")
     match error:
         case AmountTooLow():
             message = _("This is less than is due. Correct it, or tick “It is a part payment”.")
-            return FieldError("amount", message)
+            return FieldError("allow_partial", message)
         case AmountTooHigh():
             message = _("This is more than is due. Correct it, or tick “They paid too much”.")
-            return FieldError("amount", message)
+            return FieldError("allow_overpayment", message)
         case BadReceipt():
             return FieldError(str(error.data["field"]), error_message(error))
         case OutOfStock():
             cause = _("This order expired and its items have sold out. Add stock, then try again.")
-            return FieldError("", f"{cause} {keep}")
-    return FieldError("", f"{error_message(error)} {keep}")
+            return FieldError("as_unapplied", f"{cause} {keep}")
+    return FieldError("as_unapplied", f"{error_message(error)} {keep}")
 
 
 @router.get("/dismiss-proof")

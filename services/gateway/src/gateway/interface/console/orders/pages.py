@@ -14,6 +14,7 @@ from commerce_agent.application.queries.order_queries import (
     OrderFilter,
     OrderOverview,
     OrderOverviews,
+    OrderTab,
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.payments.corrections import can_reverse
@@ -45,8 +46,6 @@ router = console_router("/console/orders", Scope.ORDERS_READ)
 
 _PAGE_SIZE: Final = 25
 _MAX_PAYMENTS: Final = 100
-_COUNTED: Final = (OrderStatus.CONFIRMED, OrderStatus.PAID, OrderStatus.PROCESSING)
-"""The statuses in which an order waits for somebody."""
 
 Period = Literal["today", "yesterday", "week", "month", "custom"]
 
@@ -61,6 +60,7 @@ async def _order_filter(
     search: Search = "",
     cash: bool = False,
     tests: bool = False,
+    tab: OrderTab | None = None,
 ) -> OrderFilter:
     today = utc_now().astimezone(view.zone).date()
     yesterday = today - timedelta(days=1)
@@ -75,6 +75,7 @@ async def _order_filter(
         first_day, last_day = sorted((first_day, last_day))
     return OrderFilter(
         statuses=[status] if status else [],
+        tab=tab,
         customer_id=customer,
         first_day=first_day,
         last_day=last_day,
@@ -92,15 +93,15 @@ Filter = Annotated[OrderFilter, Depends(_order_filter)]
 @router.get("")
 async def order_list(view: CurrentView, which: Filter, cursor: str | None = None) -> Response:
     overviews = view.order_overviews
+    orders = await overviews.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor)
     return await view.page(
         "console/orders/list.html",
         which=which,
         owed=await view.receivables.list(view.tenant_id, limit=1),
         is_rest_overdue=is_rest_overdue,
-        orders=await overviews.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor),
-        counts=await overviews.count(view.tenant_id, _COUNTED),
-        unpaid=await view.payment_checks.counts(view.tenant_id),
-        returns_waiting=await returns_waiting(view),
+        orders=orders,
+        photos=await line_photos(view, *(each.order for each in orders.data)),
+        counts=await overviews.count_tabs(view.tenant_id, which),
         may_export=view.caller.has_right(Right.EXPORT),
     )
 
@@ -139,13 +140,16 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
     timeline = await overviews.timeline(view.tenant_id, order_id)
     linked |= {OrderId(UUID(key)) for each in timeline if (key := each.body.get("applied_to"))}
     others = await overviews.get_many(view.tenant_id, list(linked - {order_id}))
-    settings = await view.payment_settings.get(view.tenant_id)
     filters = OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=order.customer_id)
     unpaid = (await overviews.list(view.tenant_id, filters, limit=2)).data if is_payable else ()
     returns = await view.return_queries.list(view.tenant_id, order_id=order_id, limit=MAX_PAGE_SIZE)
     own_returns = [e.order_return for e in returns.data if e.order_return.order_id == order_id]
     facts = OrderFacts(
-        now=utc_now(), payments=payments, returns=own_returns, is_replaced=replacement is not None
+        now=utc_now(),
+        payments=payments,
+        returns=own_returns,
+        is_replaced=replacement is not None,
+        uses_preparing=await overviews.uses_preparing(view.tenant_id),
     )
     return await view.page(
         "console/orders/detail.html",
@@ -156,7 +160,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         photos=await line_photos(view, order),
         numbers={str(each.order.id): each.order.number for each in (overview, *others.values())},
         is_payable=is_payable,
-        has_provider=any(each.needs_provider for each in settings.methods),
+        has_provider=await view.payments.offers_link(order),
         is_overdue=is_rest_overdue(order, view.shop.timezone, utc_now()),
         has_other_unpaid=len(unpaid) > 1,
         is_correctable=is_correctable(order),

@@ -1,5 +1,6 @@
 """The payments page, refunds, and the actions that a money ticket offers."""
 
+from functools import partial
 from typing import Annotated, Any, Final, Literal
 
 from fastapi import Form
@@ -7,6 +8,7 @@ from pydantic import Field
 from starlette.responses import HTMLResponse, Response
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
+from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.application.services.payments.escalations import OPENED_BY, issue_of
@@ -14,7 +16,7 @@ from commerce_agent.application.services.payments.manual_payments import ManualP
 from commerce_agent.application.services.payments.refund_reversal import find_payout
 from commerce_agent.domain.entities.payment import BadRefund, Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId, TicketId
-from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
@@ -71,17 +73,17 @@ class RefundForm(RefundWayForm):
 @router.get("")
 async def payments_page(
     view: CurrentView,
-    tab: Literal["open", "check", "owed", "received", "reconciliation"] = "open",
+    tab: Literal["open", "check", "owed", "received", "reconciliation"] | None = None,
     cursor: str | None = None,
     overdue: bool = False,
 ) -> Response:
     tenant_id = view.tenant_id
+    to_check = await view.payment_checks.count_to_check(tenant_id)
+    tab = tab or ("check" if to_check and not cursor else "open")
+    compared = partial(view.payment_queries.reconciliations, tenant_id)
     values: dict[str, Any]
     if tab == "reconciliation":
-        days = await view.payment_queries.reconciliations(
-            tenant_id, limit=_PAGE_SIZE, cursor=cursor
-        )
-        values = {"days": days}
+        values = {"days": await compared(limit=_PAGE_SIZE, cursor=cursor)}
     elif tab == "check":
         proofs = await view.payment_checks.queue(
             tenant_id, limit=_PAGE_SIZE, cursor=cursor, include_tests=False
@@ -106,7 +108,10 @@ async def payments_page(
         )
         owed = await view.receivables.list(tenant_id, limit=1)
         values = await _with_orders(view, page) | {"tickets": tickets, "owed": owed}
-    values["to_check"] = await view.payment_checks.count_to_check(tenant_id)
+        cod = OrderFilter(awaits_cash=True, payment_method=PaymentMethod.COD, include_tests=False)
+        values["has_cod"] = bool((await view.order_overviews.list(tenant_id, cod, limit=1)).data)
+    values["has_compared"] = bool((await compared(limit=1)).data)
+    values |= {"to_check": to_check, "url_with": partial(view.url_with, tab=tab)}
     may_refund = view.caller.has_right(Right.REFUND)
     return await view.page(f"console/payments/{tab}.html", tab=tab, may_refund=may_refund, **values)
 

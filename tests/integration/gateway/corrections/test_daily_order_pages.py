@@ -1,0 +1,174 @@
+"""The order list's tabs and search, an order's main action, and what Payments opens on."""
+
+import re
+from uuid import UUID
+
+import pytest
+from playwright.async_api import expect
+from sqlalchemy import event
+from sqlalchemy.engine import Engine
+
+from shared.persistence.database import open_database
+from shared.persistence.unit_of_work import Transaction
+from tests.support.browser import open_browser
+from tests.support.commerce.payments.settings import send_proof
+from tests.support.console import PHONE, page_problems
+from tests.support.gateway.console import HOSTILE, text_of
+from tests.support.gateway.served import served
+
+pytestmark = pytest.mark.private_database
+
+ORDERS = "/console/orders"
+
+
+async def after(clothes, order, *steps):
+    for step in steps:
+        await clothes.must("POST", f"/orders/{order['id']}/{step}", {})
+    return order
+
+
+async def with_proof(clothes):
+    order = await clothes.placed(method="bank_transfer")
+    assert await send_proof(clothes.uow, clothes.shop.id, UUID(order["customer_id"]))
+    return order
+
+
+@pytest.fixture
+def statements():
+    seen = []
+
+    def note(connection, cursor, statement, parameters, context, many):
+        seen.append((statement, parameters))
+
+    event.listen(Engine, "before_cursor_execute", note)
+    yield seen
+    event.remove(Engine, "before_cursor_execute", note)
+
+
+async def test_each_order_is_in_one_tab_and_counted_once(http, clothes, owner, statements):
+    async def transfer(*steps):
+        return await after(clothes, await clothes.placed(method="bank_transfer"), *steps)
+
+    async def cost_of_list():
+        await text_of(http, ORDERS, owner)
+        statements.clear()
+        await text_of(http, ORDERS, owner)
+        return len(statements)
+
+    await transfer("cancel")
+    cost_of_one = await cost_of_list()
+    tabs = {
+        "unpaid": [await transfer(), await with_proof(clothes)],
+        "to_send": [
+            await clothes.paid(),
+            await clothes.paid(amount=50_000),
+            await clothes.placed(method="cod"),
+            await transfer("collect-later"),
+        ],
+        "sent": [
+            await after(clothes, await clothes.placed(method="cod"), "ship"),
+            await transfer("collect-later", "ship", "deliver"),
+            await after(clothes, await clothes.paid(), "ship", "deliver"),
+        ],
+    }
+
+    for tab, orders in tabs.items():
+        page = await text_of(http, f"{ORDERS}?tab={tab}", owner)
+        assert set(re.findall(r'<li id="o([^"]+)"', page)) == {each["number"] for each in orders}
+        assert re.findall(r'tab=(\w+)"[^<]*<b class="count">(\d+)', page) == [
+            ("unpaid", "2"),
+            ("to_send", "4"),
+        ]
+    assert (await text_of(http, ORDERS, owner)).count('<li id="o') == 10
+    assert 0 < await cost_of_list() <= cost_of_one
+
+
+async def test_both_searches_find_a_recipient(http, clothes, owner):
+    gift = await clothes.paid(recipient_name=f"Ratna {HOSTILE}", recipient_phone="085711112222")
+    other = await clothes.paid()
+
+    for path in (f"{ORDERS}?search=", "/console/search?q="):
+        for words in ("ratna", "0857 1111"):
+            page = await text_of(http, path + words, owner)
+            assert (gift["id"] in page, other["id"] in page) == (True, False)
+            assert HOSTILE not in page
+
+
+@pytest.mark.slow
+async def test_the_search_reads_only_orders_with_a_recipient(
+    http, clothes, gateway_db, shop, owner, statements
+):
+    await clothes.paid()
+    await gateway_db.execute(
+        "WITH k AS (INSERT INTO customers (tenant_id, id)"
+        " SELECT $1, gen_random_uuid() FROM generate_series(1, 3000) RETURNING id)"
+        " INSERT INTO orders (tenant_id, id, customer_id, currency)"
+        " SELECT $1, id, id, 'IDR' FROM k",
+        shop.id,
+    )
+    await gateway_db.execute("ANALYZE orders")
+    await text_of(http, "/console/search?q=ratna", owner)
+    [(query, values)] = [each for each in statements if "'recipient_name'" in each[0]]
+
+    async with open_database(gateway_db.settings) as database, Transaction(database, shop.id) as tx:
+        plan = await tx.connection.exec_driver_sql(f"EXPLAIN {query}", values)
+        assert "ix_orders_with_recipient" in " ".join(plan.scalars())
+
+
+async def test_preparing_is_the_main_action_once_the_shop_uses_it(http, clothes, owner):
+    order = await clothes.paid()
+
+    async def main_actions():
+        page = await text_of(http, f"{ORDERS}/{order['id']}", owner)
+        return re.findall(r'class="button [^"]*primary"[^>]* hx-(?:get|post)="[^"]+/([\w-]+)', page)
+
+    assert await main_actions() == ["ship"]
+    await after(clothes, await clothes.paid(), "prepare")
+    assert await main_actions() == ["prepare"]
+
+
+async def test_payments_opens_on_the_proofs_and_hides_what_is_unused(http, clothes, owner):
+    page = await text_of(http, "/console/payments", owner)
+    assert ("tab=reconciliation" in page, "shared-payment" in page) == (False, False)
+
+    await clothes.placed(method="cod")
+    order = await with_proof(clothes)
+
+    assert f"{order['id']}/approve-proof" in await text_of(http, "/console/payments", owner)
+    refreshed = await text_of(http, "/console/payments?tab=open", owner | {"x-region": "payments"})
+    assert ("shared-payment" in refreshed, "approve-proof" in refreshed) == (True, False)
+
+
+@pytest.mark.browser
+async def test_a_proof_is_found_and_approved_in_part_on_a_phone(gateway_db, clothes, owner):
+    await clothes.placed(method="cod")
+    await with_proof(clothes)
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(viewport=PHONE, locale="en")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        rows, dialog = page.locator(".order-rows > li"), page.locator("#modal")
+
+        await page.goto(url + ORDERS)
+        assert (await rows.first.bounding_box())["y"] < PHONE["height"] / 3
+        await page.get_by_role("button", name="Filter").click()
+        await page.get_by_label("Cash and COD").check()
+        await expect(page.locator("#active-filters")).to_contain_text("Cash and COD")
+        await expect(rows).to_have_count(1)
+        assert await page_problems(page) == []
+        await page.keyboard.press("Escape")
+        await page.get_by_role("link", name="Show all orders").click()
+        await page.get_by_role("link", name="Unpaid").click()
+        await rows.locator(".row-link").click()
+
+        await expect(page.locator(".next-step .proof-file")).to_be_in_viewport(ratio=1)
+        await expect(page.locator("main .primary")).to_be_in_viewport(ratio=1)
+        await page.get_by_role("button", name="The money has arrived").click()
+        await expect(dialog.get_by_label("It is a part payment")).to_be_hidden()
+        await dialog.get_by_label("Amount that arrived").fill("10rb")
+        await dialog.get_by_role("button", name="Record the money").click()
+        await dialog.get_by_label("It is a part payment").check()
+        await dialog.get_by_role("button", name="Record the money").click()
+        await expect(page.locator(".next-step")).to_contain_text("Part-paid")
+        await context.close()
