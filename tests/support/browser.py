@@ -7,14 +7,16 @@ import functools
 import os
 import shutil
 from collections.abc import AsyncIterator, Iterator
-from contextlib import asynccontextmanager, contextmanager
+from contextlib import asynccontextmanager, contextmanager, suppress
 from contextvars import ContextVar
+from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
 from axe_playwright_python.async_playwright import Axe
 from playwright.async_api import (
     Browser,
+    Error,
     FileChooser,
     FilePayload,
     Keyboard,
@@ -146,6 +148,46 @@ async def looking(
         yield page, troubles
     finally:
         await surroundings.close()
+
+
+@dataclass
+class WeakSignal:
+    """A connection that loses responses after the server has acted."""
+
+    drops_all: bool = False
+    """Lose the response to every change, and not only to its first attempt."""
+    dropped: dict[str, str] = field(default_factory=dict)
+    """The address of each change whose response was lost, by its idempotency key."""
+
+
+async def weak_signal(page: Page, *, latency_ms: int = 100, kbit: int = 2000) -> WeakSignal:
+    """Reload the page, throttle its connection, and lose the first response to each change."""
+    signal, session = WeakSignal(), await page.context.new_cdp_session(page)
+
+    async def pass_or_drop(event):
+        request, answer = event["request"], {"requestId": event["requestId"]}
+        key = {name.lower(): each for name, each in request["headers"].items()}.get(
+            "idempotency-key"
+        )
+        with suppress(Error):  # the page may have gone meanwhile
+            if key and (signal.drops_all or key not in signal.dropped):
+                signal.dropped[key] = request["url"]
+                await session.send("Fetch.failRequest", answer | {"errorReason": "ConnectionReset"})
+            else:
+                await session.send("Fetch.continueRequest", answer)
+
+    session.on("Fetch.requestPaused", pass_or_drop)
+    responses = [{"resourceType": kind, "requestStage": "Response"} for kind in ("XHR", "Fetch")]
+    await session.send("Fetch.enable", {"patterns": responses})
+    speed = dict.fromkeys(("downloadThroughput", "uploadThroughput"), kbit * 125)
+    await session.send("Network.enable")
+    # Requests that pass the service worker would escape the interception.
+    await session.send("Network.setBypassServiceWorker", {"bypass": True})
+    await page.reload()
+    await session.send(
+        "Network.emulateNetworkConditions", {"offline": False, "latency": latency_ms, **speed}
+    )
+    return signal
 
 
 def a_file(name: str, data: bytes) -> FilePayload:

@@ -1,7 +1,6 @@
 """Expenses in the cash book: those that staff enter, couriers' charges and withheld fees."""
 
 import csv
-import re
 
 import pytest
 
@@ -172,18 +171,20 @@ async def test_the_console_enters_shows_downloads_and_reverses_an_expense(store,
     await store.must("PATCH", "/agent-rights", {"take_cash": True})
     member, cashier = await console_member(store.db, store.shop, "agent", name="Siti")
     assert "owner_drawing" in await text_of(http, "/console/expenses/new", owner)
-    dialog = await text_of(http, "/console/expenses/new", cashier)
-    [expense_id] = re.findall(r'name="id" value="(.+?)"', dialog)
-    form = {"id": expense_id, "amount": "9rb", "category": "shipping", "note": "<b>ojek</b>"}
+    form = {"amount": "9rb", "category": "shipping", "note": "<b>ojek</b>"}
 
     async def post(path="", **fields):
-        return await http.post(f"/console/expenses{path}", data=fields, headers=cashier)
+        headers = cashier | {"idempotency-key": f"key{path}"}
+        return await http.post(f"/console/expenses{path}", data=fields, headers=headers)
 
     assert (await post(**form, order="X-1")).status_code == 422
     for _ in range(2):
         assert (await post(**form, order=order["number"].lower())).status_code == 204
 
     assert await totals(store) == (0, 9_000, -9_000)
+    expense_id = await store.db.fetchval(
+        "SELECT id FROM expenses WHERE tenant_id = $1", store.shop.id
+    )
     page = await text_of(http, f"{PAGE}&member={member}", owner)
     assert all(text in page for text in ("&lt;b&gt;ojek", order["number"], "Left after expenses"))
     sheet = await text_of(http, "/console/payments/cash-book", owner | INDONESIAN)

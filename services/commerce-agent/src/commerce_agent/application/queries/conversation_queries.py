@@ -136,6 +136,9 @@ class ConversationRow:
     last_attachment: str | None = None
     """The latest message's content type, if ``last_text`` begins with a description of it."""
     attention: tuple[Attention, ...] = ()
+    question: Mapping[str, Any] | None = None
+    """``type`` and ``text`` of the customer's last message, if the chat needs a person and ends
+    with an automatic reply."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -45,9 +45,8 @@ class ExpenseService:
         paid_from: str | None = None,
         note: str = "",
         order_id: OrderId | None = None,
-        expense_id: UUID | None = None,
     ) -> Expense:
-        """Book an expense of today. A repeat with the same ``expense_id`` books nothing.
+        """Book an expense of today.
 
         Raises `BadExpense`, `BadText`, `OrderNotFound`.
         """
@@ -56,7 +55,7 @@ class ExpenseService:
         if paid_from and method is ManualMethod.CASH:
             raise BadExpense("Cash is not paid from a bank account.", field="paid_from")
         note = optional_line(note, field="note", longest=limits.PAYMENT_NOTE)
-        expense_id = expense_id or new_id()
+        expense_id = new_id()
         async with self.uow(tenant_id) as uow:
             if amount.currency != (currency := (await uow.tenants.get(tenant_id)).currency):
                 message = Detail("The amount must be in %(currency)s.", currency=currency)
@@ -81,7 +80,7 @@ class ExpenseService:
                 actor=actor,
                 created_at=await uow.now(),
             )
-            expense = await uow.expenses.add(expense) or await uow.expenses.get(expense_id)
+            await uow.expenses.add(expense)
             await uow.commit()
         return expense
 

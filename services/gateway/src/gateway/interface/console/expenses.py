@@ -25,14 +25,11 @@ from gateway.interface.controllers.crm.reports.expense_controller import (
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
-from shared.kernel.ids import new_id
 
 router = console_router("/console/expenses")
 
 
 class ExpenseForm(FormModel):
-    id: UUID | None = None
-    """Drawn with the form, so that a double tap books once."""
     amount: str = Field(max_length=limits.AMOUNT)
     category: ExpenseCategory
     method: ManualMethod = ManualMethod.CASH
@@ -50,7 +47,6 @@ async def new_expense_dialog(view: CurrentView) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
     return view.fragment(
         "console/payments/new_expense.html",
-        expense_id=new_id(),
         currency=view.shop.currency,
         categories=categories_for(view.caller),
         is_cash_only=not view.caller.may(Scope.PAYMENTS_RECORD),
@@ -81,7 +77,6 @@ async def record_expense(
             paid_from=None if form.method is ManualMethod.CASH else form.paid_from,
             note=form.note,
             order_id=order_id,
-            expense_id=form.id,
         )
     except BadExpense as error:
         field = str(error.data["field"]).removesuffix("_id")

@@ -8,22 +8,26 @@ from fastapi.routing import APIRoute
 
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError
+from gateway.interface.http.console_idempotency import handle_once
 from gateway.interface.http.console_session import CurrentSession, require_console_session
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.i18n.translations import _
 
 
 class ConsoleRoute(APIRoute):
-    """A route for signed-in members. FastAPI alone would parse a stranger's upload first."""
+    """A route for signed-in members, which acts once for each idempotency key.
+
+    FastAPI alone would parse a stranger's upload before it checks the session.
+    """
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
         handle = super().get_route_handler()
 
         async def handle_signed_in(request: Request) -> Response:
-            await require_console_session(request)
+            session = await require_console_session(request)
             try:
                 await _reject_nul(request)
-                return await handle(request)
+                return await handle_once(request, session, handle, refusal=FieldError)
             finally:
                 await request.close()  # FastAPI closes uploads only if the route declares a form
 

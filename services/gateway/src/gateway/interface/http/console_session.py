@@ -152,6 +152,7 @@ async def redirect_to_login(_: Request, error: Exception) -> Response:
         response = Response(status_code=401, headers={"hx-redirect": target})
         address = request.headers.get("hx-current-url", "")
     if target == LOGIN and (path := _console_path(address)):
+        response.headers["referrer-policy"] = "same-origin"  # for `has_session_ended`
         response.set_cookie(
             RETURN_COOKIE,
             quote(path, safe=""),
@@ -165,6 +166,11 @@ async def redirect_to_login(_: Request, error: Exception) -> Response:
 def return_path(request: Request) -> str | None:
     """Return the console page that the browser asked for before it had to sign in."""
     return _console_path(unquote(request.cookies.get(RETURN_COOKIE, "")))
+
+
+def has_session_ended(request: Request) -> bool:
+    """Check whether a console page that was open sent the browser to the login page."""
+    return bool(return_path(request) and _console_path(request.headers.get("referer", "")))
 
 
 def _console_path(address: str) -> str | None:

@@ -54,6 +54,7 @@ _PREVIEW_LENGTH = 120
 
 _FROM_CHAT = "CASE m.direction WHEN 'in' THEN 'customer' ELSE 'phone' END"
 _FROM_US = "CASE s.kind WHEN 'ai' THEN 'ai' WHEN 'staff' THEN 'staff' ELSE 'platform' END"
+_EXCERPT = f"jsonb_build_object('type', m.content_type, 'text', left(m.body, {_PREVIEW_LENGTH}))"
 _THREAD = f"""
     SELECT m.id, m.direction, {_FROM_CHAT} AS by,
            m.kind, m.content_type, m.body AS text, m.content,
@@ -69,7 +70,11 @@ _THREAD = f"""
            coalesce(s.media->>'type', 'text'), s.body,
            coalesce(s.media, CASE WHEN s.choices->>'numbered' = 'true'
                              THEN jsonb_build_object('choices', s.choices->'options') END,
-                    '{{{{}}}}'),
+                    '{{{{}}}}') || coalesce(
+               (SELECT jsonb_build_object('quoted', {_EXCERPT}) FROM messages m
+                WHERE s.reply_to IS NOT NULL AND m.tenant_id = :tenant AND m.revoked_at IS NULL
+                  AND m.conversation_id = s.conversation_id AND m.native_id = s.reply_to LIMIT 1),
+               '{{{{}}}}'),
            CASE WHEN s.state = 'sent' AND s.error_code = '{SendHeld.code}' THEN 'sending'
                 ELSE s.state END,
            s.ack, coalesce(s.native_id, s.echoed_id), s.reply_to, s.reply_id, s.author,
@@ -117,7 +122,12 @@ _CONVERSATIONS = f"""
             AND m.conversation_id = c.id AND m.direction = 'in' AND m.answered_how IS NULL)
                AS unanswered,
            last.by AS last_by, last.body AS last_body, last.content_type AS last_type,
-           last.content AS last_content
+           last.content AS last_content,
+           CASE WHEN last.by IN ('ai', 'platform') AND ({NEEDS_PERSON_SQL}) THEN (
+               SELECT {_EXCERPT} FROM messages m
+               WHERE m.tenant_id = c.tenant_id AND m.conversation_id = c.id AND m.direction = 'in'
+                 AND m.kind = 'message' AND m.revoked_at IS NULL
+               ORDER BY m.received_at DESC LIMIT 1) END AS question
     FROM ({{page}}) AS c
     JOIN customers k ON k.tenant_id = c.tenant_id AND k.id = c.customer_id
     LEFT JOIN LATERAL (

@@ -191,6 +191,11 @@ _DELETE_ROWS: Final = tuple(
         ("customer_aliases", "customer_id = :customer"),
     )
 )
+# Any stored response of the console may name them. The key stays, so a retry still does not act.
+_CLEAR_CONSOLE_RESPONSES: Final = """
+    UPDATE idempotency_keys SET status = NULL, body = NULL
+    WHERE tenant_id = :tenant AND route = 'console'
+"""
 _ANONYMISE_CUSTOMER: Final = """
     UPDATE customers SET name = NULL, phone = NULL, address = NULL, language = NULL, note = NULL,
                          marketing_consent_source = NULL, marketing_consent_at = NULL,
@@ -209,6 +214,7 @@ _ERASE_STATEMENTS: Final = [
         _CLEAR_WEBHOOK_BODIES,
         _CLEAR_FREE_TEXT,
         _CLEAR_ASSISTANT_JOBS,
+        _CLEAR_CONSOLE_RESPONSES,
         *_DELETE_ROWS,
         _ANONYMISE_CUSTOMER,
         _DELETE_CUSTOMER,

@@ -28,6 +28,9 @@ from shared.kernel.ids import ConversationId
 
 router = console_router("/console/inbox", Scope.CONVERSATIONS_WRITE)
 
+QuotedId = Annotated[str, Header(max_length=limits.MESSAGE_ID)]
+"""The WhatsApp id of the customer's message that a reply quotes."""
+
 
 @router.post("/{conversation_id}/messages")
 async def send_message_or_note(
@@ -36,6 +39,7 @@ async def send_message_or_note(
     read: CurrentInboxPage,
     conversations: Service[ConversationService],
     inbox: Service[InboxService],
+    x_reply_to: QuotedId = "",
 ) -> Response:
     """Send a staff reply, which takes over from the AI, or with ``as=note`` an internal note."""
     form = await read_form(request)
@@ -50,7 +54,12 @@ async def send_message_or_note(
         raise WindowClosed
     try:
         await conversations.send_as_staff(
-            tenant_id, conversation_id, text, actor=actor, member_id=read.member_id
+            tenant_id,
+            conversation_id,
+            text,
+            actor=actor,
+            reply_to=x_reply_to or None,
+            member_id=read.member_id,
         )
     except ReplyIncomplete as error:
         raise FieldError("text", _missing_values(error)) from error
@@ -79,6 +88,7 @@ async def send_file(
     files: Service[ChatFiles],
     x_file_name: Annotated[str, Header(max_length=limits.URL)] = "",
     x_caption: Annotated[str, Header(max_length=limits.RAW_TEXT)] = "",
+    x_reply_to: QuotedId = "",
 ) -> Response:
     """Send the request body as a file.
 
@@ -90,6 +100,7 @@ async def send_file(
         await request.body(),
         name=unquote(x_file_name),
         text=unquote(x_caption),
+        reply_to=x_reply_to or None,
         actor=read.view.caller.name,
         member_id=read.member_id,
     )

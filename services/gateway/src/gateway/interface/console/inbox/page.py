@@ -154,12 +154,15 @@ class InboxPage:
         values = await self._header(conversation_id)
         quick_replies = await self._helpdesk.quick_replies(self.tenant_id, limit=200)
         draft = await self._conversations.draft(self.tenant_id, conversation_id, self.member_id)
+        account = await self.view.payment_accounts.default(self.tenant_id)
+        is_test = values["conversation"].is_test
         return {
             **values,
             **await self._thread(conversation_id, PAGE_SIZE),
             **await self._panel(values["conversation"]),
             **await self._upcoming(conversation_id),
             "only": None,
+            "has_payment_links": is_test or (account and not account.simulated_only),
             "window": await self.window(values["conversation"]),
             "draft": draft.text if draft else "",
             "quick_replies": [reply for reply in quick_replies.data if reply.active],

@@ -144,6 +144,7 @@ async def _login_form(
         shop=shop,
         problem=problem,
         password_changed=password_changed,
+        has_ended=console_session.has_session_ended(request),
         has_demo=has_demo and not await shops.has_shop(besides=DEMO_SLUGS),
     )
 

@@ -2,7 +2,7 @@
 
 from typing import Annotated, Final
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import Depends, Request, Response
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
@@ -17,13 +17,14 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console import forms
 from gateway.interface.console.forms import Search
+from gateway.interface.console.routing import console_router
 from gateway.interface.console.sign_in.login import read_form
 from gateway.interface.console.tickets.context import ticket_context
 from gateway.interface.console.view import View, get_view
 from gateway.interface.http.console_session import ConsoleSession, CurrentSession
 from gateway.interface.schemas.common import Cursor
 
-router = APIRouter(include_in_schema=False)
+router = console_router("")
 
 _PAGE_SIZE: Final = 50
 LIST: Final = "/console/tickets"

@@ -1,8 +1,9 @@
 // The composer's writing help. Its text goes into the field or a panel, and is never sent from here.
 
 import { t } from "../shell/i18n.js";
+import { request } from "../shell/requests.js";
 import { setText, showError } from "./composer.js";
-import { $, chatUrl, composerMode, request, textField } from "./page.js";
+import { $, chatUrl, composerMode, textField } from "./page.js";
 
 let replaced; // what Undo brings back
 

@@ -1,28 +1,34 @@
 // The composer: sending replies, notes and files, and keeping what is not sent yet.
 
 import { t } from "../shell/i18n.js";
+import { addToOutbox, enqueue, outbox, removeFromOutbox } from "../shell/outbox.js";
 import { refresh } from "../shell/regions.js";
+import { request } from "../shell/requests.js";
 import { toast } from "../shell/toast.js";
 import { hasFiles, sendFiles } from "./files.js";
-import { serial } from "./items.js";
-import { $, chatUrl, composerMode, request, textField } from "./page.js";
+import { $, chatUrl, composerMode, textField } from "./page.js";
 import { completeShortcut, handleSuggestionKey } from "./suggestions.js";
 import { scrollToEnd } from "./thread.js";
 
 const SAVE_DELAY_MS = 700;
 const MAX_HEIGHT_PX = 180;
-// One queue for messages and drafts: a late draft must not bring back a text that was sent.
-const enqueue = serial();
 let saveTimer;
+let quote;
 
-const noteKey = (url) => `note ${url}`;
+const draftKey = (url) => `draft ${document.body.dataset.member} ${url}`;
 
-// An unsent note stays in this tab and returns as a note. It is never stored as a reply's draft.
-function storeDraft(url, mode, text) {
-  if (mode === "note" && text) sessionStorage.setItem(noteKey(url), text);
-  else sessionStorage.removeItem(noteKey(url));
+// A draft stays in this browser until the server has it. A note is never a reply's draft there.
+async function storeDraft(url, mode, text) {
+  const [key, draft] = [draftKey(url), JSON.stringify({ mode, text })];
+  localStorage.setItem(key, draft);
   const body = new URLSearchParams({ text: mode === "reply" ? text : "" });
-  enqueue(() => request(`${url}/draft`, { method: "PUT", body, keepalive: true })).catch(() => {});
+  try {
+    await enqueue(() => request(`${url}/draft`, { method: "PUT", body, keepalive: true }));
+    if (!(mode === "note" && text) && localStorage.getItem(key) === draft)
+      localStorage.removeItem(key);
+  } catch {
+    // It is sent again when the chat is next opened.
+  }
 }
 
 function saveDraft() {
@@ -45,32 +51,51 @@ export function showError(form, message) {
   Object.assign(form.querySelector(".form-error"), { textContent: message, hidden: !message });
 }
 
+function setQuote(message) {
+  quote = message;
+  $("quote").hidden = !quote;
+  $("quote").firstElementChild.textContent = quote?.text;
+}
+
+function takeBack(message, error) {
+  if (message.mode === "note") $("composer").elements.as.value = "note";
+  setText([message.text, textField().value].filter(Boolean).join("\n"));
+  setQuote(quote ?? message.quote);
+  showError($("composer"), error);
+}
+
+function takeBackRefused() {
+  const refused = outbox().findLast(({ url, error }) => error && url === chatUrl());
+  if (!refused || !textField()) return;
+  takeBack(refused, refused.error);
+  saveDraft();
+  removeFromOutbox(refused); // its event brings the next one
+}
+
 // The text leaves the field at once, so that the next line can be typed. If refused, it comes back.
 async function send(form) {
   const [url, mode, text] = [chatUrl(), composerMode(), textField().value];
+  const message = { url, mode, text, quote };
   const withFiles = hasFiles();
   if (withFiles && mode === "note") return showError(form, t("A note cannot have files."));
   if (!withFiles && !text.trim()) return;
+  if (!withFiles) addToOutbox(message);
   showError(form, "");
   setText("");
-  saveTimer = clearTimeout(saveTimer);
-  sessionStorage.removeItem(noteKey(url));
+  setQuote(null);
   scrollToEnd();
-  const body = new URLSearchParams({ as: mode, text });
+  if (!withFiles) return saveDraft();
+  saveTimer = clearTimeout(saveTimer);
   try {
-    await (withFiles
-      ? sendFiles(url, text, enqueue)
-      : enqueue(() => request(`${url}/messages`, { method: "POST", body })));
-  } catch ({ message }) {
-    if (!form.isConnected) {
-      storeDraft(url, mode, text);
-      return toast(message, { error: true });
-    }
-    if (mode === "note") form.elements.as.value = mode;
-    setText([text, textField().value].filter(Boolean).join("\n"));
-    showError(form, message);
+    await sendFiles(url, text, message.quote);
+  } catch (error) {
+    if (form.isConnected) return takeBack(message, error.message);
+    storeDraft(url, mode, text);
+    toast(error.message, { error: true });
   }
-  if (form.isConnected) refresh($("talk-head"));
+  if (!form.isConnected) return;
+  saveDraft();
+  refresh($("talk-head"));
 }
 
 document.addEventListener("submit", (event) => {
@@ -82,7 +107,9 @@ document.addEventListener("submit", (event) => {
 
 document.addEventListener("keydown", (event) => {
   if (event.target !== textField() || event.isComposing || handleSuggestionKey(event)) return;
-  if (event.key === "Enter" && !event.shiftKey) {
+  // A touch keyboard has no Shift+Enter, so there Enter breaks the line.
+  const sends = event.ctrlKey || event.metaKey || !matchMedia("(pointer: coarse)").matches;
+  if (event.key === "Enter" && !event.shiftKey && sends) {
     event.preventDefault();
     event.target.form.requestSubmit();
   }
@@ -98,6 +125,8 @@ document.addEventListener("input", ({ target }) => {
 document.addEventListener("change", ({ target }) => target.name === "as" && saveDraft());
 document.addEventListener("click", ({ target, detail }) => {
   if (detail && target.closest(".modes label")) setTimeout(() => textField().focus());
+  const quoted = target.closest("[data-quotes]")?.dataset;
+  if (quoted) setQuote(quoted.quotes ? { id: quoted.quotes, text: quoted.text } : null);
   const mode = target.closest("[data-writes]")?.dataset.writes;
   if (!mode) return;
   $("composer").querySelector(`[name=as][value=${mode}]`).click();
@@ -112,17 +141,20 @@ document.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
   if (ctx.sourceElement.matches("[data-clears-composer]") && ctx.response.headers.has("x-done"))
     setText("");
 });
+document.addEventListener("outbox:changed", takeBackRefused);
 document.addEventListener("chat:closing", () => saveTimer && saveDraft());
 addEventListener("pagehide", () => saveTimer && saveDraft());
 
 document.addEventListener("chat:opened", () => {
   if (!textField()) return;
-  const note = sessionStorage.getItem(noteKey(chatUrl()));
-  if (textField().value !== textField().defaultValue) {
-    saveDraft(); // typed before this script had loaded
-  } else if (note) {
-    $("composer").elements.as.value = "note";
-    textField().value = note;
+  const draft = JSON.parse(localStorage.getItem(draftKey(chatUrl())));
+  const isTyped = textField().value !== textField().defaultValue; // before this script had loaded
+  if (draft && !isTyped) {
+    if (draft.text) $("composer").elements.as.value = draft.mode;
+    textField().value = draft.text;
   }
+  if (draft || isTyped) saveDraft();
+  setQuote(null);
+  takeBackRefused();
   fitHeight();
 });

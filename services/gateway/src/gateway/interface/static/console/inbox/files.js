@@ -1,8 +1,10 @@
 // Files for a reply: picked, pasted or dropped, shown above the text, and sent one by one.
 
 import { t } from "../shell/i18n.js";
+import { enqueue } from "../shell/outbox.js";
+import { request } from "../shell/requests.js";
 import { toast } from "../shell/toast.js";
-import { $, request, textField } from "./page.js";
+import { $, textField } from "./page.js";
 
 const MAX_BYTES = 16_000_000;
 const files = new WeakMap();
@@ -11,7 +13,7 @@ const waiting = () => [...$("files").querySelectorAll("li:not([aria-busy=true])"
 export const hasFiles = () => waiting().length > 0;
 
 // The caption goes with the last file. After a refusal, only the unsent files remain.
-export async function sendFiles(url, caption, enqueue) {
+export async function sendFiles(url, caption, quote) {
   const items = waiting();
   for (const item of items) item.ariaBusy = "true";
   try {
@@ -22,6 +24,7 @@ export async function sendFiles(url, caption, enqueue) {
           "content-type": "application/octet-stream",
           "x-file-name": encodeURIComponent(file.name),
           "x-caption": encodeURIComponent(item === items.at(-1) ? caption : ""),
+          "x-reply-to": (item === items[0] && quote?.id) || "",
         };
         await request(`${url}/files`, { method: "POST", body: file, headers });
         item.remove();

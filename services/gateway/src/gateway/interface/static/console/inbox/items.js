@@ -4,7 +4,7 @@
 // server sends `<li>revision</li>` instead of the item.
 
 import { refresh } from "../shell/regions.js";
-import { request } from "./page.js";
+import { request } from "../shell/requests.js";
 
 const RETRY_MS = 3000;
 
@@ -18,12 +18,6 @@ export async function loadItems(url, known = []) {
   return [...template.content.children].map((item) =>
     item.id ? document.adoptNode(item) : byRevision.get(item.textContent),
   );
-}
-
-// Returns a function that runs tasks one after another, so that none works on an outdated list.
-export function serial() {
-  let last = Promise.resolve();
-  return (task) => (last = last.catch(() => {}).then(task));
 }
 
 // Runs `update` after each refresh of a region, which brings throttling and catching up with it.

@@ -1,7 +1,8 @@
 // The list of chats: live changes, a new filter, and further pages.
 
+import { serial } from "../shell/requests.js";
 import { toast } from "../shell/toast.js";
-import { afterRefreshOf, loadItems, serial } from "./items.js";
+import { afterRefreshOf, loadItems } from "./items.js";
 import { $, chatUrl } from "./page.js";
 
 const PAGE_SIZE = 50;

@@ -2,12 +2,13 @@
 
 import { holdBack } from "../shell/leaving.js";
 import { refresh } from "../shell/regions.js";
+import { request } from "../shell/requests.js";
 import { toast } from "../shell/toast.js";
 import "./assistant.js";
 import "./composer.js";
 import "./keys.js";
 import { markOpenRow } from "./list.js";
-import { $, chatUrl, closePanel, request } from "./page.js";
+import { $, chatUrl, closePanel } from "./page.js";
 import "./presence.js";
 import "./thread.js";
 import "./viewport.js";

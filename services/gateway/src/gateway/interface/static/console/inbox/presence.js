@@ -1,7 +1,8 @@
 // Tells colleagues that this member is viewing or typing in a chat, and shows them in turn.
 
 import { refresh } from "../shell/regions.js";
-import { $, chatUrl, request, textField } from "./page.js";
+import { request } from "../shell/requests.js";
+import { $, chatUrl, textField } from "./page.js";
 
 const REPEAT_MS = 20000;
 const IDLE_MS = 4000;

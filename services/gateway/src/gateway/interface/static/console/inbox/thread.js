@@ -1,8 +1,10 @@
 // The open chat's messages: new and changed ones, earlier ones, and staying at the end.
 
+import { serial } from "../shell/requests.js";
 import { toast } from "../shell/toast.js";
-import { afterRefreshOf, loadItems, serial } from "./items.js";
+import { afterRefreshOf, loadItems } from "./items.js";
 import { $, chatUrl } from "./page.js";
+import { confirmedRows } from "./pending.js";
 
 const NEAR_END_PX = 80;
 const MAX_KNOWN = 200;
@@ -18,11 +20,15 @@ export function scrollToEnd() {
 async function update() {
   const list = $("messages");
   if (!list) return;
+  const confirmed = confirmedRows();
   const items = await loadItems(
     `${chatUrl()}/messages`,
     [...list.querySelectorAll("[data-revision]")].slice(-MAX_KNOWN),
   );
   if (!list.isConnected) return;
+  // A message that was confirmed meanwhile may be among the new items already.
+  const added = items.filter((item) => item.matches(".by-staff, .note") && !$(item.id));
+  for (const row of [...confirmed, ...confirmedRows().slice(0, added.length)]) row.remove();
   if (items.some((item) => item.matches(".row") && $(item.id))) {
     let previous;
     for (const item of items.filter(({ id }) => id !== "earlier")) {
@@ -78,5 +84,6 @@ document.addEventListener("chat:opened", () => {
   resized.disconnect();
   resized.observe($("thread"));
   resized.observe($("messages"));
+  resized.observe($("pending"));
   scrollToEnd();
 });

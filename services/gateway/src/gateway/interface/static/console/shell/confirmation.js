@@ -1,8 +1,12 @@
 // Asks for the password when the server wants a confirmation, and then repeats the action.
 
-let repeated = null;
+// Sends an htmx request again, with its form's current values. Its question was answered already.
+export function repeat({ sourceElement: source, sourceEvent: event, request, values }) {
+  const swap = source === document.body && { swap: "none" }; // Undo has no element of its own
+  htmx.ajax(request.method, request.action, { source, event, values, confirm: null, ...swap });
+}
 
-export async function confirmThenRepeat({ sourceElement, request }) {
+export async function confirmThenRepeat(refused) {
   const response = await fetch("/console/account/confirmation", { redirect: "error" });
   if (!response.ok) throw new Error(response.statusText);
   const dialog = document.body.appendChild(document.createElement("dialog"));
@@ -18,24 +22,7 @@ export async function confirmThenRepeat({ sourceElement, request }) {
   dialog.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
     if (ctx.response.status !== 204) return;
     dialog.close();
-    repeated = sourceElement;
-    if (sourceElement.matches("form")) sourceElement.requestSubmit(request.submitter);
-    else sourceElement.click();
+    repeat(refused);
   });
   dialog.showModal();
 }
-
-// The question before a destructive action was answered the first time.
-document.addEventListener(
-  "htmx:confirm",
-  (event) => {
-    if (event.detail.ctx.sourceElement !== repeated) return;
-    event.stopPropagation();
-    event.preventDefault();
-    event.detail.issueRequest();
-  },
-  { capture: true },
-);
-document.addEventListener("htmx:before:request", () => {
-  repeated = null;
-});

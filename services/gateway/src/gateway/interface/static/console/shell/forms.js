@@ -1,11 +1,14 @@
-// What follows an action: errors beside their fields, or the confirmation and a refresh.
+// Sending an action, and what follows it: errors beside their fields, or the confirmation and a refresh.
 
-import { confirmThenRepeat } from "./confirmation.js";
+import { confirmThenRepeat, repeat } from "./confirmation.js";
 import { ask } from "./dialogs.js";
 import { t } from "./i18n.js";
 import { whileBusy } from "./ready.js";
 import { refreshAll } from "./regions.js";
+import { isChange, isProblem, keyFor, send } from "./sending.js";
 import { toast, toastOnNextPage } from "./toast.js";
+import { unsent } from "./unsaved.js";
+import { upload } from "./uploads.js";
 
 const formOf = (ctx) => ctx?.request?.form ?? null;
 
@@ -67,7 +70,28 @@ document.addEventListener("input", ({ target }) => {
 });
 document.addEventListener("reset", ({ target }) => forgetEdits(target));
 
+document.addEventListener("click", ({ target }) => {
+  if (!target.matches(".reveal")) return;
+  const input = target.parentElement.querySelector("input");
+  const type = input.type === "password" ? "text" : "password";
+  Object.assign(input, { type, spellcheck: false, autocapitalize: "none" });
+  target.textContent = type === "text" ? t("Hide") : t("Show");
+});
+
+const savesItself = (ctx) => ctx.sourceElement.hasAttribute("hx-trigger");
+const isSubmitted = (ctx) => ctx.sourceEvent?.type === "submit" && !savesItself(ctx);
+
+// The key is chosen before htmx queues a request, so that a double tap has one key.
+document.addEventListener("htmx:config:request", ({ detail: { ctx } }) => {
+  const { action, method, body, headers } = ctx.request;
+  if (isChange(action, method))
+    headers["idempotency-key"] = keyFor(action, body, { isForm: isSubmitted(ctx) });
+});
+
 document.addEventListener("htmx:before:request", ({ detail: { ctx } }) => {
+  const hasFiles = [...(ctx.request.body?.values() ?? [])].some((value) => value.size);
+  ctx.fetch = (url, options) => send(url, options, hasFiles ? upload : fetch);
+  unsent.delete(ctx.request.action);
   if (formOf(ctx)) clearAnswers(formOf(ctx));
 });
 
@@ -100,10 +124,10 @@ async function askThenRepeat({ form, body }, question) {
 document.addEventListener("htmx:response:error", ({ detail: { ctx } }) => {
   const { headers, status } = ctx.response;
   if (headers.has("hx-redirect")) return;
-  const isProblem = headers.get("content-type")?.startsWith("application/problem+json");
-  const problem = isProblem
+  const problem = isProblem(ctx.response)
     ? JSON.parse(ctx.text)
     : { detail: t("The server is not answering. Try again in a moment.") };
+  if (problem.code?.startsWith("form_")) refreshAll(); // shows what the first attempt did
   if (problem.code === "question") return askThenRepeat(ctx.request, problem.detail);
   if (problem.code === "confirmation_required") {
     return whileBusy(confirmThenRepeat(ctx)).catch(() =>
@@ -113,7 +137,17 @@ document.addEventListener("htmx:response:error", ({ detail: { ctx } }) => {
   showError(formOf(ctx), status === 413 ? { detail: t("This is too large to send.") } : problem);
 });
 
+function sendUnsent() {
+  for (const ctx of [...unsent.values()]) repeat(ctx);
+}
+
+// A form has its own button to try again. A control that saves itself also does so on reconnecting.
 document.addEventListener("htmx:error", ({ detail: { ctx } }) => {
   if (ctx?.request?.method === "GET" && ctx.sourceEvent?.isTrusted === false) return;
-  showError(formOf(ctx), { detail: t("No connection. Check it and try again.") });
+  if (!ctx?.request?.headers["idempotency-key"] || isSubmitted(ctx))
+    return showError(formOf(ctx), { detail: t("No connection. Check it and try again.") });
+  if (savesItself(ctx)) unsent.set(ctx.request.action, ctx);
+  const retry = savesItself(ctx) ? sendUnsent : () => repeat(ctx);
+  toast(t("No connection."), { error: true, retry });
 });
+document.addEventListener("live:changed", sendUnsent);

@@ -7,9 +7,9 @@ import "./forms.js";
 import { t } from "./i18n.js";
 import "./leaving.js";
 import { startLive } from "./live.js";
+import "./outbox.js";
 import "./places.js";
 import { refresh } from "./regions.js";
-import "./uploads.js";
 
 const MINUTE = 60000;
 

@@ -2,6 +2,7 @@
 
 import { setOnline } from "./live.js";
 import { whileBusy } from "./ready.js";
+import { send, sleep } from "./sending.js";
 
 const MIN_INTERVAL_MS = 700;
 const RETRY_MS = 3000;
@@ -9,7 +10,6 @@ const TYPING_DELAY_MS = 250;
 const states = new WeakMap();
 let actions = 0;
 
-const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 const regions = () => [...document.querySelectorAll("[data-region]")];
 const sourceOf = (region) => region.dataset.source ?? location.pathname + location.search;
 
@@ -43,7 +43,7 @@ async function load(region) {
   const headers = { "hx-request": "true", "hx-current-url": location.href, "x-region": region.id };
   let response, text;
   try {
-    response = await fetch(source, { headers });
+    response = await send(source, { headers });
     text = await response.text();
   } catch {
     setOnline(false);

@@ -5,6 +5,8 @@ const FORMS = "form[hx-post]:not([hx-trigger])";
 const IGNORED = "[type=search], [autocomplete=username], [autocomplete=current-password]";
 const valuesBefore = new WeakMap();
 const touched = new Set();
+// The lost requests of controls that save themselves, by address.
+export const unsent = new Map();
 
 const valuesOf = (form) =>
   JSON.stringify(
@@ -27,13 +29,17 @@ function touch(form) {
 }
 
 export const hasUnsaved = (within = document) =>
+  [...unsent.values()].some(({ sourceElement }) => within.contains(sourceElement)) ||
   [...touched].some(
     (form) =>
       within.contains(form) &&
       !form.closest("dialog:not([open])") &&
       valuesOf(form) !== valuesBefore.get(form),
   );
-export const forgetUnsaved = () => touched.clear();
+export function forgetUnsaved() {
+  touched.clear();
+  unsent.clear();
+}
 
 for (const type of ["focusin", "pointerdown", "beforeinput"]) addEventListener(type, remember);
 addEventListener("input", ({ target }) => target.matches(IGNORED) || touch(target.closest(FORMS)));

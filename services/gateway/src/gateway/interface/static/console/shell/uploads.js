@@ -59,7 +59,3 @@ export async function upload(url, { method, headers, body }) {
     headers: [...lines].map((line) => line.slice(1)),
   });
 }
-
-document.addEventListener("htmx:before:request", ({ detail: { ctx } }) => {
-  if ([...(ctx.request.body?.values() ?? [])].some((value) => value.size)) ctx.fetch = upload;
-});

@@ -1,0 +1,58 @@
+// An ended session. Signing in happens above the page, so that nothing typed on it is lost.
+
+import { t } from "./i18n.js";
+import { hasUnsaved } from "./unsaved.js";
+
+const TOKEN = "hx-headers:inherited";
+let signingIn;
+
+export const sessionHeaders = () => JSON.parse(document.body.getAttribute(TOKEN));
+
+// A page with nothing to lose goes to the sign-in page instead. The token is foreign after the
+// member has signed in again in another tab.
+export function mustSignIn({ status, headers }, code, isChange) {
+  if (code === "foreign_form") return document.body.hasAttribute(TOKEN);
+  if (status !== 401 || headers.get("hx-redirect") !== "/console/login") return false;
+  return isChange || hasUnsaved() || Boolean(document.querySelector("#composer textarea")?.value);
+}
+
+// Resolves when the page has a valid token again.
+export function signIn() {
+  signingIn ??= new Promise((resolve, reject) => {
+    const dialog = document.body.appendChild(document.createElement("dialog"));
+    Object.assign(dialog, { id: "sign-in", ariaLabel: t("Sign in") });
+
+    // The response is a step of signing in, or else a page of the new session.
+    async function load(url, body) {
+      const options = { method: body ? "POST" : "GET", body, headers: { accept: "text/html" } };
+      const html = await (await fetch(url, options)).text();
+      const page = new DOMParser().parseFromString(html, "text/html").body;
+      if (!page.hasAttribute(TOKEN)) {
+        dialog.replaceChildren(page.querySelector(".entrance form").closest(".card"));
+        return dialog.showModal();
+      }
+      if (page.dataset.member !== document.body.dataset.member) return location.reload();
+      document.body.setAttribute(TOKEN, page.getAttribute(TOKEN));
+      dialog.remove();
+      resolve();
+    }
+
+    dialog.onclose = () => dialog.isConnected && dialog.showModal();
+    dialog.onsubmit = (event) => {
+      event.preventDefault();
+      const form = event.target;
+      load(form.action, new URLSearchParams(new FormData(form))).catch(() => {
+        const error = form.querySelector(".form-error") ?? document.createElement("p");
+        const textContent = t("No connection. Check it and try again.");
+        form.prepend(Object.assign(error, { className: "form-error", textContent }));
+      });
+    };
+    load("/console/account").catch((error) => {
+      dialog.remove();
+      reject(error);
+    });
+  }).finally(() => {
+    signingIn = null;
+  });
+  return signingIn;
+}

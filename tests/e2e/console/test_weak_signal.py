@@ -1,0 +1,133 @@
+"""The console on a phone whose connection is slow, loses responses, and outlasts its session."""
+
+import pytest
+from playwright.async_api import expect
+
+from commerce_agent.domain.value_objects.tenants.role import Role
+from tests.support.browser import looking, weak_signal, without_waiting
+from tests.support.console import PHONE, page_problems, sign_in
+from tests.support.servers.stack import a_product
+from tests.support.waiting import until
+
+pytestmark = pytest.mark.browser
+
+TOUCH = {"viewport": PHONE, "has_touch": True, "is_mobile": True}
+QUESTION = "mau bicara dengan orang"
+
+
+async def press(scope, name):
+    await scope.get_by_role("button", name=name, exact=True).locator("visible=true").first.click()
+
+
+async def staff_sends(stack, shop):
+    return await stack.database.fetch(
+        "SELECT body, reply_to FROM sends WHERE tenant_id = $1 AND kind = 'staff' ORDER BY seq",
+        shop.id,
+    )
+
+
+async def a_waiting_chat(stack, slug):
+    shop = await stack.a_shop(slug, products=(a_product("Kopi Susu", 18_000),))
+    email = await stack.hire(shop.id, name="Sari", role=Role.ADMIN)
+    question = shop.hooks.message(QUESTION)
+    await shop.receives(question)
+
+    async def is_handed_over():
+        chats = await shop.conversations()
+        return chats and chats[0]["owner"] == "person" and chats[0]["last_by"] != "customer"
+
+    await until(is_handed_over)
+    return shop, email, question
+
+
+async def test_a_chat_becomes_a_paid_order_with_nothing_sent_twice(stack, browser):
+    shop, email, question = await a_waiting_chat(stack, "sinyal")
+    async with looking(browser, f"{stack.base_url}/console", **TOUCH) as (page, _):
+        await sign_in(page, email)
+        await expect(page.locator(".person small")).to_have_text(QUESTION)
+        signal = await weak_signal(page)
+        await page.locator(".person").click()
+
+        field = page.get_by_label("Write a message")
+        await press(page, "Quote this message")
+        await expect(page.locator("#quote")).to_contain_text(QUESTION)
+        await field.fill("Harga bordir:")
+        await field.press("Enter")
+        await field.press_sequentially("15rb")
+        await press(page, "Send")
+        await expect(page.locator(".row.by-staff .quoted")).to_have_text(QUESTION)
+        await expect(page.locator("#pending li")).to_have_count(0)
+
+        await press(page, "Attach and more")
+        await page.get_by_text("Translate", exact=True).click()
+        assert await page_problems(page) == []
+        await page.get_by_role("link", name="Make an order").first.click()
+        await page.locator("main").get_by_role("button", name="Kopi Susu").first.click()
+        await page.locator("#order-form [type=submit]").last.click()
+        await expect(page.locator("#order-form")).to_have_count(0)
+        [order] = (await shop.call("GET", "/orders"))["data"]
+
+        await page.goto(f"{stack.base_url}/console/orders/{order['id']}")
+        await press(page, "Record payment")
+        await press(page.locator("#modal"), "Record payment")
+        await expect(page.locator("#modal")).to_be_hidden()
+
+    [order] = (await shop.call("GET", "/orders"))["data"]
+    assert order["status"] == "paid"
+    reply, _bill = await staff_sends(stack, shop)
+    assert tuple(reply) == ("Harga bordir:\n15rb", question.native_id)
+    assert len(signal.dropped) == 3
+
+
+async def test_replies_wait_for_the_connection_and_for_a_new_session(stack, browser):
+    shop, email, _ = await a_waiting_chat(stack, "putus")
+    async with looking(browser, f"{stack.base_url}/console", **TOUCH) as (page, _):
+        await sign_in(page, email)
+        await page.locator(".person").click()
+        signal = await weak_signal(page, latency_ms=0, kbit=20_000)
+        signal.drops_all = True
+        field, pending = page.get_by_label("Write a message"), page.locator("#pending .text")
+        with without_waiting():
+            for text in ("satu", "dua", "dua"):
+                await field.fill(text)
+                await press(page, "Send")
+            await until(lambda: signal.dropped)
+            await page.reload()
+            await expect(pending).to_have_text(["satu", "dua", "dua"])
+            await expect(field).to_have_value("")
+            signal.drops_all = False
+            await expect(pending).to_have_count(0)
+
+            await field.fill("tiga")
+            await page.context.clear_cookies()
+            await field.press_sequentially("!")
+            dialog = page.locator("#sign-in")
+            await expect(dialog).to_contain_text("Your session has ended.")
+            await dialog.get_by_label("Password").fill("salah")
+            await press(dialog, "Show")
+            await expect(dialog.get_by_label("Password")).to_have_attribute("type", "text")
+            await sign_in(dialog, email, "salah")
+            await expect(dialog).to_contain_text("Wrong e-mail or password.")
+            await sign_in(dialog, email)
+            await expect(dialog).to_have_count(0)
+        await expect(field).to_have_value("tiga!")
+        await press(page, "Send")
+        await expect(page.locator(".row.by-staff")).to_have_count(4)
+
+    sent = [each["body"] for each in await staff_sends(stack, shop)]
+    assert sent == ["satu", "dua", "dua", "tiga!"]
+
+
+async def test_a_control_that_saves_itself_does_so_when_the_connection_returns(stack, browser):
+    shop = await stack.a_shop("simpan")
+    email = await stack.hire(shop.id, name="Sari")
+    async with looking(browser, f"{stack.base_url}/console/account", **TOUCH) as (page, _):
+        await sign_in(page, email)
+        await page.context.set_offline(True)
+        with without_waiting():
+            await page.locator("[name=language]").select_option("id")
+            await expect(page.locator("#toast button")).to_have_text("Try again")
+            await page.locator(".nav a[href='/console/inbox']").click()
+            await press(page, "Keep editing")
+            await page.context.set_offline(False)
+        await expect(page.locator("html")).to_have_attribute("lang", "id")
