@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.services.reports.report_service import Reports
 from shared.kernel.clock import utc_now
 from tests.integration.gateway.reports.test_profit import shirts as shirts
+from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
-from tests.support.gateway.console import text_of
 
 
 def lines(page, name):
@@ -72,7 +72,7 @@ async def test_an_empty_first_page_has_no_card_and_reads_no_other_report(
     assert re.search(rf'from={last.replace(day=1)}&amp;to={last}"\s*>Last month', page)
 
 
-async def test_home_leaves_out_the_tickets_of_its_other_lines(shirts, owner):
+async def test_home_leaves_out_the_tickets_of_its_other_lines(shirts, owner, gateway_db, shop):
     await shirts.request(await shirts.shipped(M=1), "M")
     await shirts.pay(await shirts.paid(M=1), 50_000, "bank_transfer", as_unapplied=True)
     tickets = (await shirts.http.get("/v1/crm/tickets", headers=shirts.key)).json()["data"]
@@ -83,6 +83,11 @@ async def test_home_leaves_out_the_tickets_of_its_other_lines(shirts, owner):
     await shirts.http.post("/v1/crm/tickets", json={"subject": "Komplain"}, headers=shirts.key)
 
     assert await work(shirts, owner) == once | {"tickets": "1"}
+    member, packer = await console_member(gateway_db, shop, "agent")
+    await gateway_db.execute("UPDATE memberships SET preset = 'packing' WHERE id = $1", member)
+    assert await work(shirts, packer) == {"print": "1"}
+    home = await text_of(shirts.http, "/console/home", packer)
+    assert not re.search(r"/console/(inbox|tickets|reports)", home)
 
 
 async def test_the_previews_show_an_ordinary_order(http, owner):
