@@ -73,6 +73,7 @@ PRICE_LIST_NAME = 50
 PRODUCT_QUERY = 200
 SYNONYM, SYNONYMS = 60, 20
 STOCK_NOTE = 200
+FIRST_PRODUCTS = 48  # that the owner puts at the top of the public catalogue
 RECEIVED_ITEMS = 200
 IMPORT_COLUMNS = 100
 

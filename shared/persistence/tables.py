@@ -72,6 +72,7 @@ tenants = Table(
     Column("custom_tools", JSONB, nullable=False, server_default=text("'[]'")),
     timestamp_column("deleting_since"),
     Column("storefront_enabled", Boolean, nullable=False, server_default=text("false")),
+    Column("storefront", JSONB, nullable=False, server_default=text("'{}'")),
     Column("return_policy", JSONB, nullable=False, server_default=text("'{}'")),
     Column("cost_rates", JSONB, nullable=False, server_default=text("'{}'")),
     Column("two_factor_required", Boolean, nullable=False, server_default=text("false")),

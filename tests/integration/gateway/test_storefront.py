@@ -11,7 +11,8 @@ from PIL import Image
 from commerce_agent.domain.services.customer_texts.storefront import read_basket_message
 from gateway.application.services.storefront.basket import option_code
 from shared.kernel.cart import CartItem
-from tests.support.gateway.app import a_key, a_shop, running, settings_for
+from tests.support.gateway.app import JPEG, a_key, a_shop, running, settings_for
+from tests.support.gateway.console import console_member, field_errors, text_of
 from tests.support.gateway.orders import OrdersApi
 from tests.support.storefront import a_dress, rupiah
 
@@ -23,8 +24,9 @@ async def api(test_database, tmp_path):
     await test_database.execute("UPDATE channels SET phone = '+628123456789'")
     async with running(settings_for(test_database, media_dir=tmp_path)) as http:
         api = OrdersApi(http, shop, await a_key(test_database, shop))
+        api.shop = shop
         api.product = await api.must("POST", "/products", a_dress())
-        assert await api.must("GET", "/storefront") | {"url": ""} == {"enabled": False, "url": ""}
+        assert (await api.must("GET", "/storefront"))["enabled"] is False
         assert (await http.get("/shop/butik")).status_code == 404
         switched = await api.must("PUT", "/storefront", {"enabled": True})
         assert switched["url"].endswith("/shop/butik")
@@ -34,6 +36,16 @@ async def api(test_database, tmp_path):
 def link(html, pattern):
     found = re.search(pattern, html)
     return found and unescape(found[1])
+
+
+async def names(api, query):
+    """Return the listed products, from all pages."""
+    found = []
+    while query:
+        html = (await api.http.get(f"/shop/butik{query}")).text
+        found += re.findall(r'class="name">(.*?)<', html)
+        query = link(html, r'rel="next"\s+href="(.*?)"')
+    return found
 
 
 async def test_the_switch_and_a_suspension_act_at_once_in_another_process(api, test_database):
@@ -94,19 +106,63 @@ async def test_paging_reaches_each_product_on_sale_once(api, test_database):
     await test_database.execute("UPDATE products SET active = false WHERE name = 'Hijab 3'")
     await test_database.execute("UPDATE variants SET active = false WHERE sku = 'H4'")
 
-    async def names(query):
-        found = []
-        while query:
-            html = (await api.http.get(f"/shop/butik{query}")).text
-            found += re.findall(r'class="name">(.*?)<', html)
-            query = link(html, r'rel="next"\s+href="(.*?)"')
-        return found
-
     hijabs = [f"Hijab {number}" for number in reversed(range(30)) if number not in (3, 4)]
-    assert await names("?") == [*hijabs, "Gamis Aisyah"]
-    assert await names("?category=Hijab+%26+Ciput") == hijabs
-    assert await names("?q=gamis") == ["Gamis Aisyah"]
-    assert await names("?category=nothing") == []
+    assert await names(api, "?") == [*hijabs, "Gamis Aisyah"]
+    assert await names(api, "?category=Hijab+%26+Ciput") == hijabs
+    assert await names(api, "?q=gamis") == ["Gamis Aisyah"]
+    assert await names(api, "?category=nothing") == []
+
+
+async def test_the_owners_choices_come_first_and_products_without_a_photo_last(api, test_database):
+    ids = []
+    for number in range(54):
+        variants = [{"sku": f"H{number}", "price": rupiah(30_000), "stock": 1}]
+        body = {"name": str(number), "category": "Hijab", "variants": variants}
+        body["images"] = [] if number % 2 else ["demo/a.jpg"]
+        ids.append((await api.must("POST", "/products", body))["id"])
+    _, owner = await console_member(test_database, api.shop)
+    chosen = {"enabled": True, "first_products": [ids[1], api.product["id"], ids[50], ids[3]]}
+    await api.must("PUT", "/storefront", chosen)
+
+    for action in (ids[50], f"{ids[3]}?to_top=false"):
+        await api.http.post(f"/console/settings/storefront/first/{action}", headers=owner)
+
+    others = [str(n) for n in (*range(52, -1, -2), *range(53, 1, -2)) if n != 50]
+    assert await names(api, "?") == ["50", "1", "Gamis Aisyah", *others]
+    assert await names(api, "?category=Hijab") == ["50", "1", *others]
+    saved = await api.must("PUT", "/storefront", {"enabled": True})
+    assert saved["first_products"] == [ids[50], ids[1], api.product["id"]]
+
+
+async def test_the_owner_is_warned_of_her_address_and_shows_a_city_and_a_logo(api, test_database):
+    settings, (_, owner) = (
+        "/console/settings/storefront",
+        await console_member(test_database, api.shop),
+    )
+    await test_database.execute(
+        "UPDATE tenants SET version = version + 1, profile = profile || jsonb_build_object("
+        "'address', 'Jl. Melati 7', 'about', 'Butik di Jl. Melati 7')"
+    )
+    assert "full address to everyone: Jl. Melati 7" in await text_of(api.http, settings, owner)
+
+    def save(logo, **fields):
+        files = {"logo": ("logo.jpg", logo)} if logo else None
+        return api.http.post(f"{settings}/upload", data=fields, files=files, headers=owner)
+
+    assert field_errors(await save(b"<svg>", city="Bogor")).keys() == {"logo"}
+    await save(JPEG)
+    await save(None, city="Bandung")
+
+    assert "Melati" not in await text_of(api.http, settings, owner)
+    for path in ("", "/basket", f"/products/{api.product['id']}"):
+        html = (await api.http.get(f"/shop/butik{path}")).text
+        assert ("Melati" in html, "Bandung" in html) == (False, True)
+        assert (await api.http.get(link(html, r'<img src="(.*?)"'))).status_code == 200
+    await save(None, remove_logo="true")
+    assert (await api.must("GET", "/storefront"))["logo"] == ""
+    stored = await api.http.put(f"{api.base}/storefront/logo", content=JPEG, headers=api.key)
+    assert (await api.http.get(f"/media/{stored.json()['logo']}")).status_code == 200
+    assert (await api.must("PUT", "/storefront", {"enabled": True, "logo": ""}))["logo"] == ""
 
 
 async def test_the_basket_keeps_the_terms_and_opens_whatsapp_with_its_message(api):

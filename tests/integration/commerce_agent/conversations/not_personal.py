@@ -89,7 +89,7 @@ COLUMNS = {
     "setup_links": "digest",
     "tenants": "slug name currency timezone language profile llm_config_name wrapped_key selling"
     " tax payment_settings service agent_rights follow_up_rules ai_paused_by"
-    " checking_model delivery custom_tools return_policy cost_rates",
+    " checking_model delivery custom_tools return_policy cost_rates storefront",
     "ticket_boards": "name columns",
     "ticket_templates": "name subject description checklist",
     "users": "email password_hash",

@@ -1,5 +1,6 @@
 """Goods received, the stock history, low stock, gross profit and best sellers by axis."""
 
+import asyncio
 import html
 import re
 from datetime import timedelta
@@ -167,3 +168,28 @@ async def test_an_agent_receives_goods_in_the_console_without_seeing_costs(
     assert "40.123" in await text_of(http, page, owner | INDONESIAN)
     await http.post("/console/products/stock/limit", data={"low_stock_at": "2.000"}, headers=owner)
     assert "Kopi Arabika" in await text_of(http, "/console/products/stock", agent)
+
+
+async def test_a_sale_elsewhere_counts_once_and_takes_no_reserved_units(
+    http, orders_api, gateway_db, agent
+):
+    api, page = orders_api, f"/console/products/stock/{orders_api.product['id']}"
+    field = f"units-{api.product['variants'][0]['id']}"
+
+    def sell(units, key=None):
+        form = {"receipt_id": str(key or new_id()), field: units}
+        return http.post(f"{page}/sold", data=form, headers=agent)
+
+    key = new_id()
+    *repeated, _ = await asyncio.gather(sell("3", key), sell("3", key), api.confirmed(2))
+    assert [each.status_code for each in repeated] == [204, 204]
+    too_many = await sell("6")
+    is_problem(too_many, 409, "out_of_stock")
+    assert "only 5 available" in too_many.text
+    assert [(await sell(units)).status_code for units in ("0", "-1")] == [422, 422]
+
+    [level] = (await api.must("GET", "/stock"))["data"]
+    assert (level["on_hand"], level["reserved"]) == (7, 2)
+    assert (await text_of(http, page, agent)).count("<b>Sold elsewhere") == 1
+    async with gateway_db.admin() as connection:
+        assert [each for each in await audit_database(connection) if "stock" in each.rule] == []

@@ -5,11 +5,12 @@ import asyncio
 import pytest
 from playwright.async_api import expect
 
-from tests.support.browser import open_browser, without_waiting
+from tests.support.browser import a_file, open_browser, without_waiting
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.served import served
-from tests.support.product_pages import DRESS, make_a_dress
+from tests.support.product_pages import DRESS, a_photo, make_a_dress
+from tests.support.storefront import a_dress
 
 pytestmark = pytest.mark.browser
 
@@ -41,16 +42,33 @@ async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owne
             "images"
         ]
 
-        price = page.get_by_label(f"Price of {DRESS} Hitam / S")
-        await price.fill("18.500")
-        await price.press("Enter")
+        price = page.get_by_role("button", name="Rp185.000+")
+        await price.click()
+        await expect(page.get_by_label(f"Price of {DRESS} Hitam / S")).to_be_focused()
+        await page.keyboard.type("18.500")
+        await page.keyboard.press("Enter")
         await shows("#confirm", "from Rp185.000 to Rp18.500")
         await page.get_by_role("button", name="Yes, save").click()
-        await shows("#toast", "Price saved")
+        await shows("#toast", "Variants changed: 1")
         assert (await dress())[1]["Hitam / S"] == (18_500, 5)
         await page.get_by_role("button", name="Undo").click()
         await shows("#toast", "The price change was undone")
-        await expect(price).to_have_value("185.000")
+        await expect(price).to_be_visible()
+
+        for name in ("Sold elsewhere", "Navy / M +1", "Take off the stock"):
+            await page.get_by_role("button", name=name).first.click()
+        await page.get_by_role("button", name="Stock 41").click()
+        assert await page_problems(page) == []
+        await page.get_by_role("button", name="Mark sold out").nth(1).click()
+        await shows(".product >> nth=0", "Stock 36")
+        cells = (await dress())[1]
+        assert (cells["Navy / M"][1], cells["Hitam / M"][1]) == (4, 0)
+
+        await page.get_by_role("link", name=DRESS).click()
+        await page.locator(".photos select").first.select_option("Navy")
+        await expect(page.locator(".photos select").nth(1)).to_have_value("")
+        black, _, maroon = product["images"]
+        assert (await dress())[0]["axes"][0]["images"] == {"Navy": black, "Maroon": maroon}
 
         await page.goto(f"{url}/console/products/{product['id']}/grid")
         await page.locator("[name=values-1]").fill("M, L, XL")
@@ -87,12 +105,15 @@ async def test_a_refresh_from_before_a_save_does_not_show_the_old_price(
         await context.add_cookies([cookie])
         page = await context.new_page()
         await make_a_dress(page, url)
+        await page.get_by_role("link", name=DRESS).click()
         refreshes = asyncio.Queue()
 
         async def hold(route):
-            await refreshes.put((route, await route.fetch()))
+            if route.request.headers.get("x-region") != "variants":
+                return await route.continue_()
+            return await refreshes.put((route, await route.fetch()))
 
-        await page.route(f"{url}/console/products", hold)
+        await page.route(page.url, hold)
         await page.evaluate("document.dispatchEvent(new CustomEvent('live:changed', {detail: {}}))")
         route, before_the_save = await refreshes.get()
         price = page.get_by_label(f"Price of {DRESS} Hitam / S")
@@ -105,4 +126,26 @@ async def test_a_refresh_from_before_a_save_does_not_show_the_old_price(
         await refreshes.get()  # the next one starts when that one has been handled
 
         assert await price.input_value() == "190.000"
+        await context.close()
+
+
+async def test_five_products_fit_a_phone_and_chosen_photos_are_shown(gateway_db, orders_api, owner):
+    for number in range(5):
+        body = a_dress() | {"category": f"Gamis {number}"}
+        body["variants"] = [each | {"sku": f"{each['sku']}{number}"} for each in body["variants"]]
+        await orders_api.must("POST", "/products", body)
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(viewport=PHONE, locale="id")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+
+        await page.goto(f"{url}/console/products")
+        fifth = await page.locator(".product").nth(4).bounding_box()
+        assert fifth["y"] + fifth["height"] <= (await page.locator(".nav").bounding_box())["y"]
+
+        await page.goto(f"{url}/console/products/new")
+        photos = [a_file(f"{colour}.jpg", a_photo(colour)) for colour in ("red", "navy")]
+        await page.locator("[name=photos]").set_input_files(photos)
+        await expect(page.locator(".chosen-photos img")).to_have_count(2)
         await context.close()

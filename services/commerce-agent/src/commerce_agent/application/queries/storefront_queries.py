@@ -13,7 +13,7 @@ class StorefrontQueries(Protocol):
     async def newest(
         self, tenant_id: TenantId, *, category: str, before: ProductId | None, limit: int
     ) -> Sequence[ProductId]:
-        """List products, newest first. An empty ``category`` selects all."""
+        """List products, newest first, those without a photo last. No category means all."""
         ...
 
     async def categories(self, tenant_id: TenantId, *, limit: int) -> Sequence[str]:

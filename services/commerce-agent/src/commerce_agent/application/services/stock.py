@@ -1,9 +1,10 @@
-"""Goods received, and the shop's low-stock limit."""
+"""Goods received or sold elsewhere, and the shop's low-stock limit."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from uuid import UUID
 
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.errors import VariantNotFound
 from commerce_agent.domain.entities.catalogue.variant import validate_price, validate_stock
@@ -19,12 +20,12 @@ from shared.kernel.money import Money
 
 class BadGoodsReceipt(Invalid):
     code = "bad_goods_receipt"
-    message = "Enter how many units arrived, once for each variant."
+    message = "Enter the number of units, once for each variant."
 
 
 class GoodsReceiptBooked(Conflict):
     code = "goods_receipt_booked"
-    message = "This delivery was already recorded with other quantities. Check the stock history."
+    message = "This was already recorded with other quantities. Check the stock history."
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +52,23 @@ class StockService:
             BadGoodsReceipt, GoodsReceiptBooked, VariantNotFound, StockNotTracked, BadProduct,
             BadText, CurrencyMismatch: nothing is changed.
         """
+        await self._move(tenant_id, receipt_id, goods, MovementKind.RECEIVED, note)
+
+    async def sell_elsewhere(
+        self, tenant_id: TenantId, receipt_id: UUID, goods: Sequence[ReceivedGoods]
+    ) -> None:
+        """Take available units off the stock, once. Raises `OutOfStock`, and as `receive` does."""
+        await self._move(tenant_id, receipt_id, goods, MovementKind.SOLD_ELSEWHERE, "")
+
+    async def _move(
+        self,
+        tenant_id: TenantId,
+        receipt_id: UUID,
+        goods: Sequence[ReceivedGoods],
+        kind: MovementKind,
+        note: str,
+    ) -> None:
+        sign = 1 if kind is MovementKind.RECEIVED else -1
         lines = {each.sku: each for each in goods if each.quantity > 0}
         if not lines or len(lines) != len(goods):
             raise BadGoodsReceipt
@@ -61,12 +79,17 @@ class StockService:
             if unknown := sorted(lines.keys() - found.keys()):
                 raise VariantNotFound(Detail("no variant has the SKU %(sku)s", sku=unknown[0]))
             if booked := await uow.stock.received(receipt_id):
-                if booked != {v.id: lines[sku].quantity for sku, (_, v) in found.items()}:
+                if booked != {v.id: sign * lines[sku].quantity for sku, (_, v) in found.items()}:
                     raise GoodsReceiptBooked
                 return
             at, costs = self.now(), {}
             for sku, (product, variant) in found.items():
-                product.set_stock(variant.id, variant.on_hand + lines[sku].quantity, at=at)
+                change, left = sign * lines[sku].quantity, variant.stock
+                if variant.track_stock and left + change < 0:
+                    name = f"{product.name} {variant.name}".strip()
+                    text = Detail("%(name)s has only %(count)s available", name=name, count=left)
+                    raise OutOfStock(text, sku=sku, wanted=-change, available=left)
+                product.set_stock(variant.id, variant.on_hand + change, at=at)
                 if (cost := lines[sku].cost) is not None:
                     costs[variant.id] = validate_price(cost, variant.price.currency)
                     average = average_cost(
@@ -76,7 +99,7 @@ class StockService:
                         added_cost=cost.amount,
                     )
                     product.change_variant(variant.id, cost=replace(cost, amount=average), at=at)
-            uow.products.explain_stock(StockCause(MovementKind.RECEIVED, note, receipt_id, costs))
+            uow.products.explain_stock(StockCause(kind, note, receipt_id, costs))
             await uow.commit()
 
     async def low_stock_limit(self, tenant_id: TenantId) -> int | None:

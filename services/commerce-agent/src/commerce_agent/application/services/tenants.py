@@ -215,11 +215,15 @@ class TenantService:
             await uow.commit()
         return tenant.rates
 
-    async def set_storefront(self, tenant_id: TenantId, *, enabled: bool) -> Tenant:
-        """Switch the public catalogue on or off."""
+    async def set_storefront(
+        self, tenant_id: TenantId, *, enabled: bool | None = None, **changes: Any
+    ) -> Tenant:
+        """Switch the public catalogue, or change fields of its `StorefrontSettings`."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
-            tenant.set_storefront(enabled=enabled, at=self.now())
+            enabled = tenant.storefront_enabled if enabled is None else enabled
+            settings = replace(tenant.storefront, **changes)
+            tenant.set_storefront(enabled=enabled, settings=settings, at=self.now())
             await uow.commit()
         return tenant
 

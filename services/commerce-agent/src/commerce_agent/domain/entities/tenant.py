@@ -37,6 +37,7 @@ from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.tenants.locale import currency as read_currency
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours, ServiceRules
+from commerce_agent.domain.value_objects.tenants.storefront import StorefrontSettings
 from commerce_agent.domain.value_objects.text import line, lines, paragraph
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
@@ -189,6 +190,7 @@ class Tenant(Aggregate):
     is_being_deleted: bool = False
     storefront_enabled: bool = False
     """Whether the catalogue has a public page."""
+    storefront: StorefrontSettings = field(default_factory=StorefrontSettings)
     return_policy: ReturnPolicy = field(default_factory=ReturnPolicy)
     cost_rates: Mapping[str, str] = field(default_factory=dict)
     """The stored form of `rates`."""
@@ -297,10 +299,13 @@ class Tenant(Aggregate):
             self.cost_rates = rates.to_json()
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("cost_rates",)))
 
-    def set_storefront(self, *, enabled: bool, at: datetime) -> None:
-        """Switch the public catalogue on or off."""
-        if enabled != self.storefront_enabled:
-            self.storefront_enabled = enabled
+    def set_storefront(
+        self, *, enabled: bool, at: datetime, settings: StorefrontSettings | None = None
+    ) -> None:
+        """Switch the public catalogue on or off, and replace its settings if they are given."""
+        wanted = enabled, settings or self.storefront
+        if wanted != (self.storefront_enabled, self.storefront):
+            self.storefront_enabled, self.storefront = wanted
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("storefront",)))
 
     def set_selling_rules(self, rules: SellingRules, *, at: datetime) -> None:

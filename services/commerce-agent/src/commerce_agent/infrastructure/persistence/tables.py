@@ -346,6 +346,7 @@ products = Table(
     Column("lead_days", Integer, nullable=False, server_default="0"),
     Column("min_quantity", Integer, nullable=False, server_default="1"),
     Column("variant_words", Text, nullable=False, server_default=""),
+    Column("has_photo", Boolean, Computed("images <> '[]'", persisted=True)),
     Column(
         "search",
         TSVECTOR,
@@ -370,6 +371,10 @@ products = Table(
     belongs_to("tenants"),
     Index("ix_products_tenant_id_category", "tenant_id", "category"),
     Index("ix_products_storefront", "tenant_id", "category", "id", postgresql_where=text("active")),
+    *(
+        Index(name, "tenant_id", *key, "has_photo", "id", postgresql_where=text("active"))
+        for name, *key in (["ix_products_listed"], ["ix_products_listed_by_category", "category"])
+    ),
     Index("ix_products_tenant_id_name", "tenant_id", "name"),
 )
 """``search`` has no index, because under row-level security ``@@`` cannot use one."""

@@ -1,4 +1,4 @@
-"""The stock pages: what is running low, goods received, and a product's history."""
+"""The stock pages: low stock, goods received or sold elsewhere, and a product's history."""
 
 from typing import Annotated
 from uuid import UUID
@@ -6,20 +6,22 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.stock import ReceivedGoods, StockService
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.catalogue.fields import count_in
 from gateway.interface.console.catalogue.price_changes import cost_warnings, require_agreement
 from gateway.interface.console.forms import FormModel, done, parse_count, parse_money
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.view import CurrentView
+from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.ids import new_id
+from shared.kernel.money import Money
 
 router = console_router("/console/products/stock", Scope.PRODUCTS_READ)
 
@@ -119,12 +121,38 @@ async def receive_goods(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE if form.cost else Scope.STOCK_WRITE)
     cost = parse_money("cost", form.cost, view.shop.currency) if form.cost else None
-    product = await product_queries.get(view.tenant_id, product_id)
-    typed, goods = await view.request.form(), []
-    for variant in product.variants:
-        field = f"units-{variant.id}"
-        if units := parse_count(field, str(typed.get(field) or "0")):
-            goods.append(ReceivedGoods(variant.sku, units, cost))
+    goods = await _typed_goods(view, await product_queries.get(view.tenant_id, product_id), cost)
     await require_agreement(view, cost_warnings(cost))
     await stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
     return done(_("Added to the stock: %(count)s", count=sum(each.quantity for each in goods)))
+
+
+@router.get("/{product_id:uuid}/sold")
+async def sold_elsewhere_dialog(
+    view: CurrentView, product_id: ProductId, product_queries: Service[ProductQueries]
+) -> Response:
+    view.require(Scope.STOCK_WRITE)
+    product = await product_queries.get(view.tenant_id, product_id)
+    return view.fragment("console/stock/sold.html", product=product, receipt_id=new_id())
+
+
+@router.post("/{product_id:uuid}/sold")
+async def sell_elsewhere(
+    view: CurrentView,
+    product_id: ProductId,
+    form: Annotated[ReceiptForm, Form()],
+    product_queries: Service[ProductQueries],
+    stock: Service[StockService],
+) -> Response:
+    view.require(Scope.STOCK_WRITE)
+    goods = await _typed_goods(view, await product_queries.get(view.tenant_id, product_id))
+    await stock.sell_elsewhere(view.tenant_id, form.receipt_id, goods)
+    return done(_("Taken off the stock: %(count)s", count=sum(each.quantity for each in goods)))
+
+
+async def _typed_goods(
+    view: View, product: ProductRow, cost: Money | None = None
+) -> list[ReceivedGoods]:
+    typed = await view.request.form()
+    units = {each.sku: count_in(typed, f"units-{each.id}") for each in product.variants}
+    return [ReceivedGoods(sku, count, cost) for sku, count in units.items() if count]

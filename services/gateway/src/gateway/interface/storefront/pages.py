@@ -194,6 +194,7 @@ def _product_page(
 
 def _page(request: Request, shop: Storefront, name: str, **values: Any) -> Response:
     home = storefront_path(shop.tenant.slug)
+    address, city = shop.tenant.profile.address, shop.tenant.storefront.city
     return page(
         f"storefront/{name}.html",
         shop=shop.tenant,
@@ -202,6 +203,7 @@ def _page(request: Request, shop: Storefront, name: str, **values: Any) -> Respo
         origin=_origin(request),
         chat_url=_chat_url(shop),
         photo=lambda path, size="small": f"{home}/images/{size}/{quote(path)}",
+        without_address=lambda text: text.replace(address, city) if address and city else text,
         image_of=image_of,
         max_units=shop.max_units,
         option_code=option_code,

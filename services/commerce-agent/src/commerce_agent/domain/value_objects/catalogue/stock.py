@@ -14,6 +14,7 @@ class MovementKind(StrEnum):
     """Somebody set the count."""
     IMPORTED = "imported"
     RECEIVED = "received"
+    SOLD_ELSEWHERE = "sold_elsewhere"
     RESERVED = "reserved"
     RELEASED = "released"
     CONSUMED = "consumed"

@@ -357,7 +357,7 @@ def _to_row(product: Product) -> Row:
     return to_row(
         product,
         products,
-        but=("search", "created_at", "updated_at"),
+        but=("search", "has_photo", "created_at", "updated_at"),
         images=list(product.images),
         option_groups=option_rows(product.option_groups),
         deposit=deposit_row(product.deposit),

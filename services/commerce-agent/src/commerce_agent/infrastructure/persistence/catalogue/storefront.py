@@ -15,7 +15,9 @@ from shared.persistence.unit_of_work import Transaction
 _FOR_SALE: Final = """p.tenant_id = :tenant AND p.active AND (
     SELECT true FROM variants v
     WHERE v.tenant_id = :tenant AND v.product_id = p.id AND v.active LIMIT 1)"""
-_PAGE: Final = "AND p.id < :before ORDER BY p.id DESC LIMIT :limit"
+_PAGE: Final = """AND (p.has_photo, p.id) < (
+    coalesce((SELECT has_photo FROM products WHERE tenant_id = :tenant AND id = :before), true),
+    :before) ORDER BY p.has_photo DESC, p.id DESC LIMIT :limit"""
 NEWEST: Final = text(f"SELECT p.id FROM products p WHERE {_FOR_SALE} {_PAGE}")  # noqa: S608
 NEWEST_IN_CATEGORY: Final = text(
     f"SELECT p.id FROM products p WHERE {_FOR_SALE} AND p.category = :category {_PAGE}"  # noqa: S608

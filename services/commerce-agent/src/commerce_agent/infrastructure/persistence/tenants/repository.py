@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import asdict
 from datetime import time, timedelta
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import insert, select, text
 from sqlalchemy.exc import IntegrityError
@@ -24,6 +25,7 @@ from commerce_agent.domain.value_objects.pricing import Percent, TaxRule
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.tenants.role import Right
+from commerce_agent.domain.value_objects.tenants.storefront import StorefrontSettings
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
@@ -139,6 +141,8 @@ def _to_row(tenant: Tenant) -> Row:
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
         "follow_up_rules": follow_up_rules_row(tenant.follow_ups),
         "storefront_enabled": tenant.storefront_enabled,
+        "storefront": asdict(tenant.storefront)
+        | {"first_products": list(map(str, tenant.storefront.first_products))},
         "return_policy": asdict(tenant.return_policy),
         "cost_rates": dict(tenant.cost_rates),
         "custom_tools": custom_tools_row(tenant.custom_tools),
@@ -237,6 +241,7 @@ def _plain(value: object) -> object:
 
 def to_tenant(row: Mapping[Any, Any]) -> Tenant:
     """Build a tenant from its row."""
+    first_products = tuple(map(UUID, row["storefront"].get("first_products", ())))
     return Tenant(
         id=TenantId(row["id"]),
         slug=row["slug"],
@@ -258,6 +263,7 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         delivery=to_delivery_rules(row["delivery"]),
         follow_ups=to_follow_up_rules(row["follow_up_rules"]),
         storefront_enabled=row["storefront_enabled"],
+        storefront=StorefrontSettings(**row["storefront"] | {"first_products": first_products}),
         return_policy=ReturnPolicy(**row["return_policy"]),
         cost_rates=row["cost_rates"],
         custom_tools=to_custom_tools(row["custom_tools"]),

@@ -105,7 +105,8 @@ class StorefrontCatalogue:
 
     async def listing(self, shop: Storefront, selection: Selection) -> Listing:
         """Return a page of products, or the best matches of a search."""
-        return await self._listings.get((shop.tenant.id, shop.today, selection))
+        first = shop.tenant.storefront.first_products
+        return await self._listings.get((shop.tenant.id, shop.today, first, selection))
 
     async def products(self, shop: Storefront, ids: Iterable[ProductId]) -> Sequence[ProductRow]:
         """Return those of the products that are for sale."""
@@ -120,17 +121,22 @@ class StorefrontCatalogue:
                 await order_channel(self._channels, tenant_id),
             )
 
-    async def _read_listing(self, key: tuple[TenantId, date, Selection]) -> Listing:
-        tenant_id, _, (query, category, before) = key
+    async def _read_listing(
+        self, key: tuple[TenantId, date, tuple[ProductId, ...], Selection]
+    ) -> Listing:
+        tenant_id, _, first, (query, category, before) = key
         async with self._connections.take():
             if query:
                 found = await self._search.search(tenant_id, query, limit=MAX_FOUND)
                 matches = _public(tenant_id, found.products)
                 return Listing(matches, found.total > len(matches), found.near)
             ids = await self._queries.newest(
-                tenant_id, category=category, before=before, limit=PAGE_SIZE + 1
+                tenant_id, category=category, before=before, limit=PAGE_SIZE + 1 + len(first)
             )
-            rows = await self._products.get_many(tenant_id, ids[:PAGE_SIZE])
+            ids = [each for each in ids if each not in first]
+            wanted = [*(() if before else first), *ids[:PAGE_SIZE]]
+            rows = await self._products.get_many(tenant_id, wanted)
+        rows = tuple(each for each in rows if category in ("", each.category))
         return Listing(_public(tenant_id, rows), len(ids) > PAGE_SIZE)
 
     async def _read_products(

@@ -49,6 +49,7 @@ FIELDS: Final = {
     "checking_off": N_("No checking model"),
     "ai_paused_at": N_("AI paused"),
     "agent_rights": N_("What staff may do"),
+    "storefront": N_("Logo, city or order of the public catalogue"),
     "storefront_enabled": N_("Public catalogue"),
     "return_policy": N_("Return policy"),
     "cost_rates": N_("Rates"),

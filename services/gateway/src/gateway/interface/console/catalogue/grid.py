@@ -169,6 +169,20 @@ async def save_grid(
     return done(_("Variants saved"), go_to=f"/console/products/{product_id}", undo=undo)
 
 
+@router.post("/{product_id}/photos/value")
+async def assign_photo(
+    view: CurrentView, product_id: ProductId, path: str, products: Service[ProductService]
+) -> Response:
+    """Make a photo that of one row of the grid, such as a colour, or of none."""
+    product = await products.get(view.tenant_id, product_id)
+    value, axes = text_in(await view.request.form(), "value"), list(product.axes)
+    for first in axes[:1]:
+        images = {name: other for name, other in first.images.items() if other != path}
+        axes[0] = replace(first, images=images | ({value: path} if value else {}))
+    await products.update(view.tenant_id, product_id, axes=axes, expected_version=product.version)
+    return done(_("Saved"))
+
+
 def new_variant(cell: Cell, terms: VariantDraft, price: Money, stock: int) -> VariantDraft:
     return replace(
         terms, name=cell.name, attributes=cell.attributes, price=price, on_hand=stock, active=True

@@ -1,4 +1,4 @@
-"""The catalogue's pages: the list with inline prices and stock, and each product's editor."""
+"""The catalogue's pages: the list, and each product's editor."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -13,6 +13,7 @@ from starlette.datastructures import FormData
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter, FollowUpStatus
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
+from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.variants import VariantChange, VariantService
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, SkuTaken
@@ -184,9 +185,19 @@ async def product_page(view: CurrentView, product_id: ProductId) -> Response:
     return await view.page(
         "console/products/product.html",
         product=product,
+        choices=[("", _("All")), *((v, v) for axis in product.axes[:1] for v in axis.values)],
         deposit=deposit_input(product.deposit, view.shop.currency),
         categories=await _categories(view),
     )
+
+
+@router.get("/{product_id}/quick")
+async def quick_edit_dialog(
+    view: CurrentView, product_id: ProductId, products: Service[ProductQueries], focus: str = ""
+) -> Response:
+    view.require(Scope.STOCK_WRITE)
+    product = await products.get(view.tenant_id, product_id)
+    return view.fragment("console/products/quick.html", product=product, focus=focus)
 
 
 @router.post("/{product_id}")

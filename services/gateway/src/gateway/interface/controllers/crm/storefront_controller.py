@@ -1,33 +1,44 @@
-"""Routes for the switch of a shop's public catalogue."""
+"""Routes for the switch and the settings of a shop's public catalogue."""
 
-from typing import Annotated
+from dataclasses import asdict
+from typing import Annotated, Literal
 
-from fastapi import APIRouter, Depends
+from fastapi import APIRouter, Depends, Request
 from pydantic import BaseModel, Field, StrictBool
 
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.storefront import storefront_path
+from commerce_agent.domain.value_objects.ids import ProductId
+from gateway.application.services.product_images import IMAGE_TYPES, ProductImageService
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.files import file_body
 from gateway.interface.schemas.common import RequestBody
 from shared.config.settings import PlatformSettings
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 
 class StorefrontBody(RequestBody):
     enabled: StrictBool
+    logo: Literal[""] = Field(default="", description="Removes the logo.")
+    city: str = Field(default="", max_length=limits.NAME)
+    first_products: list[ProductId] = Field(default=[], max_length=limits.FIRST_PRODUCTS)
 
 
 class StorefrontResponse(BaseModel):
     enabled: bool
     url: str = Field(description="The page's address. It answers 404 while the page is off.")
+    logo: str = Field(description="A path under `/media/`, or empty.")
+    city: str = Field(description="Unless empty, it is shown in place of the address.")
+    first_products: list[ProductId] = Field(description="Listed before all others, in this order.")
 
     @classmethod
     def of(cls, tenant: Tenant, settings: PlatformSettings) -> "StorefrontResponse":
         url = settings.http.browser_url + storefront_path(tenant.slug)
-        return cls(enabled=tenant.storefront_enabled, url=url)
+        return cls(enabled=tenant.storefront_enabled, url=url, **asdict(tenant.storefront))
 
 
 router = APIRouter(
@@ -42,7 +53,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 async def get_storefront(
     tenant: Reader, tenants: Service[TenantService], settings: Service[PlatformSettings]
 ) -> StorefrontResponse:
-    """Get the public catalogue's switch and address."""
+    """Get the public catalogue's switch, address and settings."""
     return StorefrontResponse.of(await tenants.get(tenant), settings)
 
 
@@ -53,6 +64,19 @@ async def set_storefront(
     tenants: Service[TenantService],
     settings: Service[PlatformSettings],
 ) -> StorefrontResponse:
-    """Switch the public catalogue on or off, with immediate effect."""
-    changed = await tenants.set_storefront(tenant, enabled=body.enabled)
+    """Switch the public catalogue on or off, with immediate effect. Omitted fields stay."""
+    changed = await tenants.set_storefront(tenant, **body.model_dump(exclude_unset=True))
     return StorefrontResponse.of(changed, settings)
+
+
+@router.put("/logo", openapi_extra=file_body(*IMAGE_TYPES))
+async def set_storefront_logo(
+    request: Request,
+    tenant: Writer,
+    tenants: Service[TenantService],
+    pictures: Service[ProductImageService],
+    settings: Service[PlatformSettings],
+) -> StorefrontResponse:
+    """Store the logo. The request body is the file. Returns 422 `bad_picture` for a non-image."""
+    logo = await pictures.save(tenant, await request.body())
+    return StorefrontResponse.of(await tenants.set_storefront(tenant, logo=logo), settings)

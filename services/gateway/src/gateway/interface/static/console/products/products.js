@@ -7,7 +7,7 @@ function showInherited(form) {
   for (const input of form.querySelectorAll("[data-sheet]")) {
     const { sheet, current } = input.dataset;
     const row = input.closest(".sheet-row");
-    let all = form.querySelector(`[data-all=${sheet}]`).value.trim();
+    let all = form.querySelector(`[data-all=${sheet}]`)?.value.trim();
     if (all && sheet === "price") all = (MODES[form.elements.mode?.value] ?? "#").replace("#", all);
     const isLeftOut = row.querySelector("[name=product]:not(:checked)");
     const inherited = !isLeftOut && (row.querySelector(`[data-sheet=${sheet}]`).value || all);
@@ -17,11 +17,27 @@ function showInherited(form) {
 }
 
 function showPhoto(input) {
+  const sources = [...input.files].map((file) => URL.createObjectURL(file));
   const image = input.closest(".row-photo")?.querySelector("img");
-  if (!image || !input.files.length) return;
-  image.src = URL.createObjectURL(input.files[0]);
-  image.hidden = false;
+  if (image && sources.length) Object.assign(image, { src: sources[0], hidden: false });
+  if (image) return;
+  const thumbnail = (src) => Object.assign(new Image(), { src, alt: "", className: "thumbnail" });
+  input.form.querySelector(".chosen-photos").replaceChildren(...sources.map(thumbnail));
 }
+
+document.addEventListener("reset", ({ target }) => {
+  target.querySelector(".chosen-photos")?.replaceChildren();
+});
+
+document.addEventListener("click", ({ target }) => {
+  const button = target.closest("[data-step], [data-sells-out]");
+  const input = button?.closest(".stepper-line, .sheet-line").querySelector("[inputmode=numeric]");
+  if (!input) return;
+  const step = Number(button.dataset.step);
+  input.value = step ? Math.max(0, Number(input.value.replace(/\D/g, "")) + step) : 0;
+  input.dispatchEvent(new Event("input", { bubbles: true }));
+  if (!step) input.form.requestSubmit();
+});
 
 document.addEventListener("input", ({ target }) => {
   if (target.matches("[data-ticks-all]")) {
@@ -51,4 +67,5 @@ document.addEventListener("region:refreshed", ({ target }) => {
   for (const input of target.querySelectorAll(".variant input:not([data-edited])")) {
     if (input.value !== input.defaultValue) input.value = input.defaultValue;
   }
+  for (const form of target.querySelectorAll(".photos form")) form.reset();
 });
