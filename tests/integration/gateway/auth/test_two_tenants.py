@@ -100,6 +100,7 @@ THEIRS = {
     "subject_id": "product_id",
     "watcher": "user_id",
     "photo_product_id": "product_id",
+    "first_products": "product_id",
     "watchers": "user_id",
     "after": "ticket_id",
     "batch_id": "batch_id",

@@ -223,6 +223,8 @@ class TenantService:
             tenant = await uow.tenants.get(tenant_id)
             enabled = tenant.storefront_enabled if enabled is None else enabled
             settings = replace(tenant.storefront, **changes)
+            for added in set(settings.first_products) - set(tenant.storefront.first_products):
+                await uow.products.get(added)  # raises `ProductNotFound`
             tenant.set_storefront(enabled=enabled, settings=settings, at=self.now())
             await uow.commit()
         return tenant

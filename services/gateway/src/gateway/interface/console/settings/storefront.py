@@ -74,16 +74,11 @@ async def save_look(
 
 @router.post("/first/{product_id}")
 async def move_product(
-    view: CurrentView,
-    product_id: ProductId,
-    tenants: Service[TenantService],
-    products: Service[ProductQueries],
-    to_top: bool = True,
+    view: CurrentView, product_id: ProductId, tenants: Service[TenantService], to_top: bool = True
 ) -> Response:
     """Move a product to the top of the public catalogue, or back to its default place."""
-    product = await products.get(view.tenant_id, product_id)
     first = (await tenants.get(view.tenant_id)).storefront.first_products
     others = [each for each in first if each != product_id]
-    wanted = [product.id, *others] if to_top else others
+    wanted = [product_id, *others] if to_top else others
     await tenants.set_storefront(view.tenant_id, first_products=wanted[: limits.FIRST_PRODUCTS])
     return done(_("Saved"))
