@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "0125"
-down_revision = "0124"
+revision = "0126"
+down_revision = "0125"
 
 _KINDS = """
 ALTER TABLE stock_movements DROP CONSTRAINT ck_stock_movements_kind,
