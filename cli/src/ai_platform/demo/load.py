@@ -46,7 +46,6 @@ from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
 from gateway.infrastructure.persistence.staff import SqlAccounts
 from shared.channels.addresses import of_phone
-from shared.kernel.audit_actor import ActorKind, AuditActor, acting_as
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId

@@ -14,6 +14,7 @@ from ai_platform.demo.shop import DemoShop, demo_shops
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.data_dir import DataDir
+from shared.kernel.audit_actor import ActorKind, AuditActor, acting_as
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.database import Database
@@ -63,7 +64,8 @@ async def ensure_demo_shop(
             stored.save_demo(data_dir, demo)
             if gets_history:
                 tenant_id = TenantId(UUID(demo.tenant_id))
-                await write_history(database, tenant_id, ChannelId(UUID(demo.channel_id)))
+                with acting_as(AuditActor(kind=ActorKind.SYSTEM)):  # not the operator's orders
+                    await write_history(database, tenant_id, ChannelId(UUID(demo.channel_id)))
         first = first or demo
     assert first is not None
     return first
