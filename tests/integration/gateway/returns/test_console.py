@@ -49,6 +49,17 @@ async def test_staff_start_a_return_on_the_orders_page_once(http, dresses, agent
     assert "Returns to handle" in await text_of(http, "/console/home", agent)
 
 
+async def test_a_waiting_return_is_the_main_action_of_a_delivered_order(http, dresses, agent):
+    order = await dresses.shipped(M=1)
+    await dresses.must("POST", f"/orders/{order['id']}/deliver")
+    page = f"/console/orders/{order['id']}"
+    assert "Decide on the return" not in await text_of(http, page, agent)
+
+    await dresses.request(order, "M", "L")
+
+    assert "Decide on the return" in await text_of(http, page, agent)
+
+
 async def test_a_sold_out_size_is_refused_and_another_can_be_approved(http, dresses, owner):
     asked = await dresses.request(await dresses.shipped(M=1), "M", "L")
     await dresses.paid(L=3)

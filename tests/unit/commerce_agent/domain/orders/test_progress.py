@@ -31,6 +31,7 @@ TRAITS = {
     "part-paid": {"paid": 30_000},
     "paid": {"paid": 63_000, "status": OrderStatus.PAID},
     "later": {"collect_later": True},
+    "tracked": {"tracking": "JNE 0123456789"},
     "proof": {"proof_at": AT},
     "prepared": {"fulfilment_status": FulfilmentStatus.PROCESSING},
     "shipped": {"fulfilment_status": FulfilmentStatus.SHIPPED},
@@ -146,6 +147,8 @@ def test_each_kind_of_order_has_its_stage_and_actions(row):
         (("cod", "proof"), Rights.WRITE, "prepare"),
         (("cod", "shipped"), Rights.WRITE, "deliver"),
         (("cod", "shipped"), Rights.WRITE | Rights.TAKE_CASH, "hand_over"),
+        (("cod", "shipped", "tracked"), Rights.STAFF, "deliver"),
+        (("cod", "delivered", "tracked"), Rights.STAFF, "record_payment"),
         (("paid", "asks-cancel"), Rights.WRITE, None),
     ],
 )

@@ -251,10 +251,10 @@ MENU: Final = (
         ),
         about=N_("Prices, stock and variants"),
     ),
-    _section("payments", N_("Payments"), Scope.ORDERS_READ),
+    _section("payments", N_("Payments"), Scope.CUSTOMERS_READ),  # a packer has no use for it
     _section("returns", N_("Returns"), Scope.ORDERS_READ),
     _section("customers", N_("Customers"), Scope.CUSTOMERS_READ),
-    _section("vouchers", N_("Vouchers"), Scope.PRODUCTS_READ, about=N_("Discount codes")),
+    _section("vouchers", N_("Vouchers"), Scope.ORDERS_WRITE, about=N_("Discount codes")),
     _section("broadcasts", N_("Broadcasts"), Scope.BROADCASTS_READ, about=N_("Send promotions")),
     _section("tickets", N_("Tickets"), Scope.TICKETS_READ),
     _section("reports", N_("Reports"), Scope.REPORTS_READ),

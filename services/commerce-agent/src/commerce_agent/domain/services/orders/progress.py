@@ -134,7 +134,10 @@ def _ending(order: Order) -> Action:
 
 def _collection(order: Order, stage: Stage) -> Iterator[Action]:
     """Yield how the rest of the money normally comes. A COD parcel's comes after it is sent."""
-    if (order.is_pick_up and order.is_in_shop) or (order.awaits_cash and not stage.is_to_pack):
+    if order.awaits_cash and order.tracking:  # the courier collects it, and remits it later
+        if stage is Stage.DELIVERED_UNPAID:
+            yield Action.RECORD_PAYMENT
+    elif (order.is_pick_up and order.is_in_shop) or (order.awaits_cash and not stage.is_to_pack):
         yield Action.HAND_OVER
     elif not order.awaits_cash:
         yield Action.RECORD_PAYMENT

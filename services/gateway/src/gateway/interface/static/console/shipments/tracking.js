@@ -37,3 +37,12 @@ form.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
   ctx.scanned.value = JSON.parse(ctx.text).tracking;
   ctx.scanned.dispatchEvent(new Event("input", { bubbles: true }));
 });
+
+// A hand scanner ends each number with Enter, which must not ship the rows filled so far.
+document.addEventListener("keydown", (event) => {
+  const fields = [...document.querySelectorAll(".parcel input:not([type=hidden])")];
+  const next = fields.includes(event.target) && fields[fields.indexOf(event.target) + 1];
+  if (event.key !== "Enter" || !next) return;
+  event.preventDefault();
+  next.focus();
+});
