@@ -2,7 +2,7 @@
 
 COLUMNS = {
     # Codes, references, and names of staff or products, beside what is erased
-    "ai_test_runs": "model profile",
+    "ai_test_runs": "model profile replaces",
     "broadcast_recipients": "skip_reason",
     "conversation_labels": "actor removed_by",
     "conversations": "attention state trouble team",

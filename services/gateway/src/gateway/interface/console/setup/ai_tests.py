@@ -41,7 +41,7 @@ class ExpectationForm(FormModel):
 async def tests_page(
     view: CurrentView, tests: Tests, open_models: Service[LLMUnitOfWorkFactory]
 ) -> Response:
-    every, trial = await tests.sync_and_list(view.tenant_id), await _trial(view)
+    every, trial = await tests.sync_and_list(view.tenant_id), await _trial(view, tests)
     run = trial or await tests.latest_run(view.tenant_id)
     settings = AiTestRun().settings(view.shop.profile, view.shop.llm_config_name)
     async with open_models(view.tenant_id) as work:
@@ -69,7 +69,7 @@ async def tests_page(
 async def start_run(view: CurrentView, tests: Tests, trial: UUID | None = None) -> Response:
     run = AiTestRun()
     if trial:
-        tried = await _require_trial(view, trial)
+        tried = await _require_trial(view, tests, trial)
         run = AiTestRun(model=tried.model, profile=tried.profile, replaces=tried.replaces)
     await tests.save_run(view.tenant_id, run, start=True)
     return done()
@@ -77,7 +77,7 @@ async def start_run(view: CurrentView, tests: Tests, trial: UUID | None = None) 
 
 @router.post("/runs/{run_id}/save")
 async def save_trial(view: CurrentView, run_id: UUID, tests: Tests, setup: Setup) -> Response:
-    run = await _require_trial(view, run_id)
+    run = await _require_trial(view, tests, run_id)
     if run.model:
         view.require(Scope.MODELS_WRITE)
         require_working(await setup.models.choose(view.tenant_id, run.model))
@@ -87,7 +87,7 @@ async def save_trial(view: CurrentView, run_id: UUID, tests: Tests, setup: Setup
 
 @router.post("/runs/{run_id}/discard")
 async def discard_trial(view: CurrentView, run_id: UUID, tests: Tests, setup: Setup) -> Response:
-    run = await _require_trial(view, run_id)
+    run = await _require_trial(view, tests, run_id)
     await tests.discard_trial(view.tenant_id)
     await setup.models.discard_unused(view.tenant_id, run.model or "")
     return done()
@@ -125,13 +125,13 @@ async def delete_test(view: CurrentView, test_id: UUID, tests: Tests) -> Respons
     return done()
 
 
-async def _trial(view: View) -> AiTestRun | None:
+async def _trial(view: View, tests: Tests) -> AiTestRun | None:
     """Return the unsaved settings, unless they would overwrite what was saved since."""
-    trial, saved = await view.ai_tests.latest_run(view.tenant_id, trial=True), view.shop.profile
+    trial, saved = await tests.latest_run(view.tenant_id, trial=True), view.shop.profile
     return trial if trial and replace(saved, **trial.replaces or {}) == saved else None
 
 
-async def _require_trial(view: View, run_id: UUID) -> AiTestRun:
-    if (trial := await _trial(view)) is None or trial.id != run_id:
+async def _require_trial(view: View, tests: Tests, run_id: UUID) -> AiTestRun:
+    if (trial := await _trial(view, tests)) is None or trial.id != run_id:
         raise AiTestNotFound
     return trial
