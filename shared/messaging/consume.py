@@ -245,7 +245,7 @@ class _Worker:
         # long tasks of one kind must not hold up another
         held = [each.tenant_id for each in self._background if each.kind == claim.kind]
         own = held.count(claim.tenant_id)
-        if own >= BACKGROUND_SLOTS_PER_TENANT or len(held) == route.most_at_once:
+        if own >= BACKGROUND_SLOTS_PER_TENANT or len(held) == route.max_at_once:
             delay = timedelta(seconds=0.5) + delay_while_unavailable(claim.age / 2, None, self._rng)
             await self._settle(lambda: self._queue.set_aside(claim, delay=delay))
             return "postponed"

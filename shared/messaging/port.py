@@ -65,7 +65,7 @@ class Route:
     """Handler timeout. A handler that exceeds it is cancelled, which counts as an error."""
     is_background: bool = False
     """Run in slots of its own, of which a tenant gets only a few. For slow work in bulk."""
-    most_at_once: int | None = None
+    max_at_once: int | None = None
     """A limit on the background slots of this kind in one process. Further tasks are postponed."""
 
 

@@ -491,7 +491,7 @@ async def test_background_work_leaves_the_slots_to_other_work(
     for tenant in [TENANT, *(TenantId(new_id()) for _ in range(tenants - 1))]:
         for number in range(5):
             shop.put(f"{tenant} {number}", tenant=tenant, kind="read")
-    route = Route(handle=read, is_background=True, most_at_once=most)
+    route = Route(handle=read, is_background=True, max_at_once=most)
     routes = {"read": route, **brew(shop.handler())}
 
     async with shop.open(routes):

@@ -26,9 +26,9 @@ _EMPTY: Final = (
     *("customers", "channels", "payment_accounts", "memberships", "order_numbers"),
     *("ticket_numbers", "queue_messages", "domain_events", "llm_usage"),
 )
-"""What a turn writes or takes numbers from, and the accounts and staff that it must not reach."""
+"""Tables that a turn writes or takes numbers from, and accounts and staff that it may not use."""
 _COPIED: Final = ("tenants", "labels", "ticket_boards", "vouchers")
-"""What a turn both reads from the shop and writes or locks."""
+"""Tables that a turn both reads from the shop and writes or locks."""
 _ADDRESS: Final = ChatAddress("6280000000000@c.us")
 _INGESTOR: Final = CustomerMessageIngestor(BufferRule(quiet=timedelta(0), longest=timedelta(0)))
 

@@ -137,10 +137,10 @@ def shipment_routes(sync: ShipmentSync, join: Join) -> dict[str, Route]:
 
 def spare_routes(review: _Handler, ai_tests: _Handler | None, join: Join) -> dict[str, Route]:
     """Build the routes for which no customer waits. They get few of the background slots."""
-    routes = {tasks.REVIEW_TASK: _route(review, join, is_background=True, most_at_once=4)}
+    routes = {tasks.REVIEW_TASK: _route(review, join, is_background=True, max_at_once=4)}
     if ai_tests:
         routes[tasks.AI_TESTS_TASK] = _route(
-            ai_tests, join, deadline=_AI_TEST_DEADLINE, is_background=True, most_at_once=2
+            ai_tests, join, deadline=_AI_TEST_DEADLINE, is_background=True, max_at_once=2
         )
     return routes
 

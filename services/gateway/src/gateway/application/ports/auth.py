@@ -68,7 +68,7 @@ class Session:
     language: Language | None = None
     """The console's language; ``None`` follows the browser."""
     agent_rights: frozenset[Right] = frozenset()
-    """What the shop allows its agents without a preset."""
+    """The rights of agents without a preset."""
     preset: Preset | None = None
     rights: tuple[Right, ...] = ()
     is_confirmed: bool = False
