@@ -74,13 +74,13 @@ async def test_an_undo_keeps_what_goods_were_received_for(shop, sheets, test_dat
 @pytest.mark.parametrize(
     ("is_dated", "count", "left", "warnings"),
     [
-        (True, "10", 7, ["stock_moved"]),
-        (True, "25", 22, ["stock_moved"]),
-        (False, "10", 7, ["stock_moved"]),
+        (True, "10", 7, ["stock_kept"]),
+        (True, "25", 25, ["stock_moved"]),
+        (False, "10", 10, ["undated_export"]),
         (False, "25", 25, ["undated_export"]),
     ],
 )
-async def test_an_export_that_is_imported_again_keeps_later_sales(
+async def test_an_export_that_is_imported_again_skips_only_unedited_counts(
     shop, sheets, test_database, is_dated, count, left, warnings
 ):
     parts = [part async for part in sheets.export_file(shop.tenant_id, SheetFormat.CSV)]
@@ -106,3 +106,23 @@ async def test_an_export_that_is_imported_again_keeps_later_sales(
     assert (first.updated, again.unchanged) == (1, 1)
     assert [each.code for each in first.warnings] == warnings
     assert (await stock(test_database))["AR-500"] == (left, 0)
+
+
+async def test_an_export_keeps_the_stock_that_a_later_import_set(shop, sheets, test_database):
+    export = [part async for part in sheets.export_file(shop.tenant_id, SheetFormat.CSV)]
+    await sheets.import_file(shop.tenant_id, io.BytesIO(b"sku,on_hand\nAR-500,2"))
+
+    report = await sheets.import_file(shop.tenant_id, io.BytesIO(b"".join(export)))
+
+    assert [each.code for each in report.warnings] == ["stock_kept"]
+    assert (await stock(test_database))["AR-500"] == (2, 0)
+
+
+async def test_rows_that_share_a_sku_find_the_variant_that_has_it(shop, sheets, test_database):
+    """Release 0.3.0 imported only the first of such rows, under the shared SKU."""
+    first = b"Nama,Warna,Harga,Stok,Kode\nKulot,Hitam,89000,3,KN\n"
+    for file in (first, first + b"Kulot,Krem,99000,4,KN"):
+        report = await sheets.import_file(shop.tenant_id, io.BytesIO(file))
+
+    assert (report.created, report.unchanged) == (1, 1)
+    assert (await stock(test_database)).items() >= {"KN": (3, 0), "KN.KREM": (4, 0)}.items()

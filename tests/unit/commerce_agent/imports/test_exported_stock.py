@@ -1,14 +1,10 @@
-"""The stock that an export sets when it is imported again."""
+"""The stock cell of an export that is imported again."""
 
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from commerce_agent.domain.services.imports.exported_stock import (
-    StockMove,
-    moves_since,
-    stock_after,
-)
+from commerce_agent.domain.services.imports.exported_stock import StockMove, stale_count
 
 EXPORT = datetime(2026, 3, 1, tzinfo=UTC)
 
@@ -16,23 +12,18 @@ EXPORT = datetime(2026, 3, 1, tzinfo=UTC)
 @pytest.mark.parametrize(
     ("since", "count", "dated", "undated"),
     [
-        ([("consumed", -1)], 5, 4, 4),
-        ([("consumed", -1), ("received", 10)], 5, 14, 14),
-        ([("consumed", -1), ("imported", 46)], 5, 4, 4),
-        ([("consumed", -1), ("received", 10)], 15, 14, 15),
-        ([("consumed", -2), ("returned", 1)], 20, 19, 20),
-        ([("consumed", -1)], 0, 0, 0),
-        ([], 9, 9, 5),
+        ([-3], 5, "stock_kept", "undated_export"),
+        ([-1, 10], 5, "stock_kept", None),
+        ([-5], 12, "stock_moved", "undated_export"),
+        ([-1], 0, "stock_moved", None),
+        ([], 9, None, None),
     ],
 )
-def test_later_moves_are_applied_to_the_count(since, count, dated, undated):
-    """The stock was 9, and 5 at the export."""
-    moves = [("counted", 9), ("consumed", -4), *since]
-    ledger = [StockMove(EXPORT + timedelta(days=n), *each) for n, each in enumerate(moves, -1)]
-    on_hand = sum(each.units for each in ledger)
+def test_a_cell_is_compared_with_the_stock_at_the_export(since, count, dated, undated):
+    """The stock was 5 at the export, and its last sale before that was long ago."""
+    ledger = [StockMove(EXPORT - timedelta(days=40), units) for units in (9, -4)]
+    ledger += [StockMove(EXPORT + timedelta(days=1), units) for units in since]
+    on_hand, now = sum(each.units for each in ledger), EXPORT + timedelta(days=2)
 
-    def imported(exported_at):
-        later = moves_since(ledger[::-1], exported_at, count, on_hand)
-        return count if later is None else stock_after(later, count, on_hand)
-
-    assert (imported(EXPORT), imported(None)) == (dated, undated)
+    assert stale_count(count, EXPORT, on_hand, ledger, now) == dated
+    assert stale_count(count, None, on_hand, ledger, now) == undated

@@ -23,6 +23,11 @@ def test_a_sku_that_variants_share_names_their_product(header):
     ]
 
 
+def test_a_sku_that_only_some_variants_repeat_stays_as_written():
+    parsed = products("Kode,Nama,Ukuran,Harga\nK-S,Kaos,S,9000\nK-M,Kaos,M,9000\nK-M,Kaos,L,9000")
+    assert parsed.values("sku") == ["K-S", "K-M", "K-M"]
+
+
 def test_tiktoks_upload_template_is_read_without_its_example():
     parsed = products(
         "category,product_name,parcel_weight,property_value_1,property_value_2,price,seller_sku\n"
@@ -99,3 +104,17 @@ def test_a_cancelled_row_is_refused(header, status):
     )
     assert parsed.values("number", "tracking") == [("KB-1", "J&T JX1000000001")]
     assert parsed.faults == [(3, "cancelled_row")]
+
+
+@pytest.mark.parametrize(
+    ("header", "cell"),
+    [
+        ("Keterangan", "Pengganti retur"),
+        ("Ket.", "kirim ulang karena kemarin gagal"),
+        ("Keterangan", "Jangan dibatalkan"),
+        ("Status Pembatalan", "Ditolak"),
+    ],
+)
+def test_a_note_or_a_refused_cancellation_does_not_stop_a_parcel(header, cell):
+    parsed = tracking_numbers(f"No Pesanan,Resi,{header}\nKB-1,JX1000000001,{cell}")
+    assert (parsed.values("number"), parsed.faults) == (["KB-1"], [])

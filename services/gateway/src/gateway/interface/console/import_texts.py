@@ -76,7 +76,11 @@ _WARNINGS: Final = {
         "The file does not count the stock of some products, so they never sell out."
     ),
     "stock_not_imported": N_("Stock figures of made-to-order products were left out."),
-    "stock_moved": N_("Sales and stock changes since this export are kept, so stock will differ."),
+    "stock_kept": N_(
+        "Stock has moved since this export, so figures that you did not change are skipped."
+        " To use them, delete the file's column exported_at."
+    ),
+    "stock_moved": N_("Stock has moved since this export. The figures that you typed replace it."),
     "undated_export": N_("This export has no date. Check its stock against your recent sales."),
     "negative_stock": N_("Negative stock was read as 0."),
     "weight_not_imported": N_("Some weights were not imported. Write them as 250 g or 1.5 kg."),

@@ -39,7 +39,7 @@ class ImportChanges(Protocol):
         ...
 
     async def stock_moves(self, ids: Sequence[VariantId]) -> dict[VariantId, list[StockMove]]:
-        """Return the changes to these variants' counts, newest first."""
+        """Return the changes to these variants' counts."""
         ...
 
     async def take(self, import_id: UUID, ids: Sequence[ProductId]) -> Sequence[ProductChange]:

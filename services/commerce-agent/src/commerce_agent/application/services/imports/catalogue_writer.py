@@ -27,7 +27,7 @@ from commerce_agent.domain.entities.product import Product, ProductDraft
 from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
 from commerce_agent.domain.services.imports.axes import merge_axes, spell_as_axes
 from commerce_agent.domain.services.imports.changes import ProductChange, snapshot
-from commerce_agent.domain.services.imports.exported_stock import moves_since, stock_after
+from commerce_agent.domain.services.imports.exported_stock import StaleCount, stale_count
 from commerce_agent.domain.value_objects.catalogue.axes import validate_axes
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.ids import ProductId
@@ -49,7 +49,8 @@ _WARNINGS: Final = {
     "no_stock": "new products have no stock, so customers are told that they are sold out",
     "stock_not_tracked": "the file says that this stock is not counted, so it never sells out",
     "stock_not_imported": "a variant that is made to order has no count, so its stock was not read",
-    "stock_moved": "the stock has moved since this export, and those sales and changes are kept",
+    "stock_kept": "the stock has moved since this export, so an unchanged count was not read",
+    "stock_moved": "the stock has moved since this export, and an edited count replaces it",
     "undated_export": "this export does not say when it was made, so the stock is set as written",
 }
 
@@ -117,7 +118,7 @@ class CatalogueWriter:
     async def _keep_later_sales(
         self, uow: UnitOfWork, index: ProductIndex, rows: Mapping[int, dict[str, Any]]
     ) -> None:
-        """Bring the counts of an export's rows up to date."""
+        """Warn about an export's counts that are older than the stock, and drop unedited ones."""
         differing = {}
         for number, values in rows.items():
             if "on_hand" in values and (product := index.by_sku.get(values.get("sku", ""))):
@@ -127,14 +128,11 @@ class CatalogueWriter:
         ledgers = await uow.import_changes.stock_moves([each.id for each in differing.values()])
         for number, variant in differing.items():
             values, ledger = rows[number], ledgers.get(variant.id, [])
-            count = values["on_hand"]
-            moves = moves_since(ledger, values.get("exported_at"), count, variant.on_hand)
-            if moves is not None:
-                values["on_hand"] = stock_after(moves, count, variant.on_hand)
-            if values["on_hand"] != count:
-                self.warnings.add("stock_moved", _WARNINGS["stock_moved"], number)
-            elif moves is None and any(each.units < 0 for each in ledger):
-                self.warnings.add("undated_export", _WARNINGS["undated_export"], number)
+            count, exported_at = values["on_hand"], values.get("exported_at")
+            if stale := stale_count(count, exported_at, variant.on_hand, ledger, self.at):
+                self.warnings.add(stale.value, _WARNINGS[stale], number)
+            if stale is StaleCount.UNCHANGED:
+                del values["on_hand"]
 
     def _apply_row(
         self, uow: UnitOfWork, index: ProductIndex, number: int, values: Mapping[str, Any]

@@ -67,12 +67,12 @@ class ProductRows:
     def __init__(self, rows: Rows, request: ParseRequest, warnings: Warnings) -> None:
         self._rows, self._warnings = rows, warnings
         self._numbers = ProductNumbers(rows, request, warnings)
-        self._is_export = rows.layout is not PRODUCTS
+        self._is_foreign = rows.layout is not PRODUCTS
         self._flags = ProductFlags(rows, warnings)
         self._has_skus = rows.has_content("sku")
         # in our own format, which programs write, a missing SKU is their mistake
         own_skus = any(each.field == each.title == "sku" for each in rows.columns)
-        self._needs_skus = self._has_skus and own_skus and not self._is_export
+        self._needs_skus = self._has_skus and own_skus and not self._is_foreign
         self._variant_columns = [
             column
             for column in sorted(rows.columns, key=lambda column: column.index)
@@ -94,7 +94,7 @@ class ProductRows:
             self._collect_parents()
         above = None
         for row in self._rows:
-            if above and not self._is_export and not self._needs_skus:
+            if above and not self._is_foreign and not self._needs_skus:
                 self._continue(row, above)
             above = row
             images = self._images(row)
@@ -105,17 +105,18 @@ class ProductRows:
                 yield self._variant(row, images)
 
     def _find_shared_skus(self) -> set[Cell | None]:
-        """Find the SKUs that name a whole product, because several of its variants have them."""
+        """Find the SKUs that name a whole product, because all of its variants have them."""
         if self._needs_skus or not (self._has_skus and self._variant_columns):
             return set()
-        shared, first = set(), dict[object, int]()
+        products: dict[Cell, set[tuple[Cell, int]]] = {}
         for row in self._rows:
-            key = row.cell("sku"), row.cell("handle") or row.cell("name")
+            sku, product = row.cell("sku"), row.cell("handle") or row.cell("name")
             cells = (row.cells.get(column.field, ()) for column in self._variant_columns)
             variant = hash(tuple(str(cell).casefold() for each in cells for _, cell in each))
-            if all(key) and first.setdefault(key, variant) != variant:
-                shared.add(key[0])
-        return shared
+            if sku and product:
+                products.setdefault(product, set()).add((sku, variant))
+        skus = ({sku for sku, _ in each} for each in products.values() if len(each) > 1)
+        return {each.pop() for each in skus if len(each) == 1}
 
     def _continue(self, row: Row, above: Row) -> None:
         """Fill in the name and the first variant cells that a list writes only once."""
@@ -226,7 +227,7 @@ class ProductRows:
 
     def _description(self, row: Row) -> str:
         text = row.text("description")
-        if not self._is_export:
+        if not self._is_foreign:
             return text
         if self._rows.layout is WOOCOMMERCE:
             text = text.replace("\\n", "\n")
@@ -243,7 +244,7 @@ class ProductRows:
         """Join the variant columns into a name, attributes and axes."""
         options = self._options(row, product)
         filled = [each for each in options if each.value]
-        if not self._is_export and any(
+        if not self._is_foreign and any(
             not each.is_name and _LIST.search(each.value) for each in filled
         ):
             detail = "a cell seems to list several choices, but each row is one variant"
@@ -284,7 +285,7 @@ class ProductRows:
                 value = source.line(column.field)
             if self._rows.layout is WOOCOMMERCE:
                 value = value.replace("\\,", ",")
-            if self._is_export and value in _NO_VARIANT:
+            if self._is_foreign and value in _NO_VARIANT:
                 value = ""
             if column.field == "variant":
                 options.append(_Option(_attribute_name(column), value, not column.is_axis))
@@ -299,7 +300,7 @@ class ProductRows:
     def _images(self, row: Row) -> str:
         """Read the image paths in the media store. URLs are never fetched."""
         text = " ".join(str(cell) for _, cell in row.cells.get("images", ()))
-        if re.search(r"[:\\]|(?:^|\s)(?:/|www\.)", text) or (text and self._is_export):
+        if re.search(r"[:\\]|(?:^|\s)(?:/|www\.)", text) or (text and self._is_foreign):
             detail = "pictures given by address were not imported: upload them to each product"
             self._warnings.add("pictures_not_imported", detail, row.number)
             return ""

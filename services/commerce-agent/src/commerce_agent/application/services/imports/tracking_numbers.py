@@ -17,6 +17,11 @@ _VOID: Final = re.compile(
     r"batal|cancel|\bvoid|gagal|fail|\bretur|dikembalikan|ditolak|reject|refund", re.IGNORECASE
 )
 """The statuses that couriers and marketplaces give a parcel that will not arrive."""
+_VOID_NOTE: Final = re.compile(r"^\W*((di)?batal|cancel|void|gagal pick)", re.IGNORECASE)
+"""A note is free text, in which "jangan dibatalkan" or "pengganti retur" is no status."""
+_NOTE_TITLE: Final = re.compile(r"\W*ket", re.IGNORECASE)
+_REQUEST_TITLE: Final = re.compile(r"pembatalan|cancel", re.IGNORECASE)
+"""The status of a request to cancel, where "ditolak" means that the parcel goes."""
 
 
 class CancelledRow(BadCell):
@@ -28,7 +33,8 @@ def tracking_rows(rows: Rows, warnings: Warnings) -> Iterator[SheetRow]:
     """Yield ``number`` and ``tracking``, with the courier's name if a column has it."""
     for row in rows:
         for column, cell in row.cells.get("status", ()):
-            if _VOID.search(status := str(cell)[:60]):
+            void = _VOID_NOTE if _NOTE_TITLE.match(column.title) else _VOID
+            if void.search(status := str(cell)[:60]) and not _REQUEST_TITLE.search(column.title):
                 reason = Detail("the file says “%(text)s”, so this row ships nothing", text=status)
                 row.fail(CancelledRow(reason), column)
         tracking, courier = row.read("tracking", read_tracking), row.line("courier")

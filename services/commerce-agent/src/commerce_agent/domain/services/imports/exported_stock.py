@@ -1,40 +1,35 @@
-"""The stock of an export that is imported again, which must not undo the sales made since."""
+"""The stock cell of an export that is imported again after the stock has moved."""
 
 from collections.abc import Sequence
-from datetime import datetime
-from typing import NamedTuple
+from datetime import datetime, timedelta
+from enum import StrEnum
+from typing import Final, NamedTuple
 
-from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
+_RECENT: Final = timedelta(days=30)
 
 
 class StockMove(NamedTuple):
     at: datetime
-    kind: str
     units: int
 
 
-def moves_since(
-    ledger: Sequence[StockMove], exported_at: datetime | None, count: int, on_hand: int
-) -> Sequence[StockMove] | None:
-    """Return the moves of a ledger, newest first, that followed an export; ``None`` if unknown.
+class StaleCount(StrEnum):
+    """The ways in which a cell can be older than the stock. The values are warning codes."""
 
-    An export without a time is taken to be from when the stock last was its ``count``, if units
-    have left since. A count of 0 brings no sold unit back, so it is believed.
-    """
-    if exported_at is not None:
-        return [each for each in ledger if each.at > exported_at]
-    has_fallen = False
-    for length, move in enumerate(ledger if count else (), 1):
-        on_hand, has_fallen = on_hand - move.units, has_fallen or move.units < 0
-        if on_hand == count and has_fallen:
-            return ledger[:length]
-    return None
+    UNCHANGED = "stock_kept"
+    """The cell still holds the exported count, so it leaves the stock alone."""
+    EDITED = "stock_moved"
+    UNDATED = "undated_export"
 
 
-def stock_after(moves: Sequence[StockMove], count: int, on_hand: int) -> int:
-    """Apply later moves to an export's count. Imports are left out, so that it can be repeated."""
-    later = [each for each in moves if each.kind != MovementKind.IMPORTED]
-    if count != on_hand - sum(each.units for each in moves):
-        # An edited count may already include the goods that staff have added since.
-        later = [each for each in later if each.units < 0 or each.kind == MovementKind.RETURNED]
-    return max(0, count + sum(each.units for each in later))
+def stale_count(
+    count: int, exported_at: datetime | None, on_hand: int, moves: Sequence[StockMove], at: datetime
+) -> StaleCount | None:
+    """Compare a cell that differs from the stock with the variant's moves."""
+    if exported_at is None:
+        has_sold = any(each.units < 0 and each.at > at - _RECENT for each in moves)
+        return StaleCount.UNDATED if has_sold and count > on_hand else None
+    later = [each.units for each in moves if each.at > exported_at]
+    if not later:
+        return None
+    return StaleCount.UNCHANGED if count == on_hand - sum(later) else StaleCount.EDITED

@@ -55,7 +55,7 @@ _COUNTED = text("""
       AND c.after -> CAST(v.id AS text) ? 'on_hand'
       AND EXISTS (
         SELECT FROM stock_movements m WHERE m.tenant_id = :tenant AND m.variant_id = v.id
-          AND m.kind = 'counted' AND m.created_at > c.created_at)
+          AND m.kind = 'counted' AND m.receipt_id IS NULL AND m.created_at > c.created_at)
 """)
 _TAKE = text("""
     WITH taken AS (
@@ -94,10 +94,9 @@ class SqlImportChanges(TenantStore):
     async def stock_moves(self, ids: Sequence[VariantId]) -> dict[VariantId, list[StockMove]]:
         moves = stock_movements.c
         query = (
-            select(moves.variant_id, moves.created_at, moves.kind, moves.on_hand)
+            select(moves.variant_id, moves.created_at, moves.on_hand)
             .filter_by(tenant_id=self._tenant_id)
             .where(moves.variant_id.in_(ids), moves.on_hand != 0)
-            .order_by(moves.created_at.desc(), moves.id.desc())
         )
         ledgers: dict[VariantId, list[StockMove]] = {}
         for variant_id, *move in await self._connection.execute(query):
