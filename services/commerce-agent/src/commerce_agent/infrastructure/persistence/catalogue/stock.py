@@ -320,10 +320,14 @@ async def record_stock_adjustments(
     added: Mapping[VariantId, int],
     cause: StockCause = StockCause(),  # noqa: B008 - immutable
 ) -> None:
-    """Record stock movements for changes to the quantity on hand that no order made."""
+    """Record stock movements for changes to the quantity on hand that no order made.
+
+    A sale elsewhere is stored as a count with a receipt id, which release 0.3.0 can read.
+    """
     costs = {variant_id: cost.amount for variant_id, cost in cause.costs.items()}
+    kind = MovementKind.COUNTED if cause.kind is MovementKind.SOLD_ELSEWHERE else cause.kind
     rows = [
-        _movement(tenant_id, variant_id, cause.kind, number)
+        _movement(tenant_id, variant_id, kind, number)
         | {"note": cause.note, "receipt_id": cause.receipt_id, "cost": costs.get(variant_id)}
         for variant_id, number in added.items()
         if number

@@ -90,10 +90,15 @@ class SqlStockQueries(SqlQueries):
             lambda row: from_row(
                 StockMovement,
                 row,
-                kind=MovementKind(row["kind"]),
+                kind=_kind(row),
                 cost=_cost(row) if with_costs else None,
             )
         )
+
+
+def _kind(row: Mapping[Any, Any]) -> MovementKind:
+    is_sale = row["kind"] == MovementKind.COUNTED and row["receipt_id"] is not None
+    return MovementKind.SOLD_ELSEWHERE if is_sale else MovementKind(row["kind"])
 
 
 def _cost(row: Mapping[Any, Any]) -> Money | None:

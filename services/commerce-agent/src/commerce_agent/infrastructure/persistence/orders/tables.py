@@ -224,8 +224,7 @@ stock_movements = Table(
     belongs_to("variants", "variant_id", ondelete="CASCADE"),
     belongs_to("orders", "order_id"),
     CheckConstraint(
-        "(kind in ('counted', 'imported', 'received', 'sold_elsewhere')"
-        " and reserved = 0 and order_id is null)"
+        "(kind in ('counted', 'imported', 'received') and reserved = 0 and order_id is null)"
         " or (kind = 'made_to_order' and on_hand = 0 and reserved = 0 and order_id is not null)"
         " or (kind = 'reserved' and on_hand = 0 and reserved > 0 and order_id is not null)"
         " or (kind = 'released' and on_hand = 0 and reserved < 0 and order_id is not null)"

@@ -177,7 +177,9 @@ async def assign_photo(
     product = await products.get(view.tenant_id, product_id)
     value, axes = text_in(await view.request.form(), "value"), list(product.axes)
     for first in axes[:1]:
-        images = {name: other for name, other in first.images.items() if other != path}
+        # The page shows a photo's first row, so its other rows keep it.
+        shown = next((name for name, other in first.images.items() if other == path), None)
+        images = {name: other for name, other in first.images.items() if name != shown}
         axes[0] = replace(first, images=images | ({value: path} if value else {}))
     await products.update(view.tenant_id, product_id, axes=axes, expected_version=product.version)
     return done(_("Saved"))
