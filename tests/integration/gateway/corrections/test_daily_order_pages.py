@@ -81,6 +81,10 @@ async def test_each_order_is_in_one_tab_and_counted_once(http, clothes, owner, s
         ]
     assert (await text_of(http, ORDERS, owner)).count('<li id="o') == 10
     assert 0 < await cost_of_list() <= cost_of_one
+    cancelled = await text_of(http, f"{ORDERS}?tab=unpaid&status=cancelled", owner)
+    assert cancelled.count('<li id="o') == 1
+    home = await text_of(http, "/console/home", owner)
+    assert re.search(r'Cash still to collect.*?class="badge \w+">(\d+)<', home, re.DOTALL)[1] == "1"
 
 
 async def test_both_searches_find_a_recipient(http, clothes, owner):

@@ -83,6 +83,8 @@ async def test_home_leaves_out_the_tickets_of_its_other_lines(shirts, owner, gat
     await shirts.http.post("/v1/crm/tickets", json={"subject": "Komplain"}, headers=shirts.key)
 
     assert await work(shirts, owner) == once | {"tickets": "1"}
+    home = await text_of(shirts.http, "/console/home", owner)
+    assert re.search(r'href="/console/tickets".*?>(\d+)<', home, re.DOTALL)[1] == "1"  # the menu
     member, packer = await console_member(gateway_db, shop, "agent")
     await gateway_db.execute("UPDATE memberships SET preset = 'packing' WHERE id = $1", member)
     assert await work(shirts, packer) == {"print": "1"}

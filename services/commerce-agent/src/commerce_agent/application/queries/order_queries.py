@@ -142,8 +142,10 @@ class OrderOverviews(Protocol):
         """Count the placed orders in each status, without test orders, up to `MAX_COUNT`."""
         ...
 
-    async def count_tabs(self, tenant_id: TenantId, which: OrderFilter) -> Mapping[OrderTab, int]:
-        """Count the filter's orders in the two tabs that hold work, up to `MAX_COUNT`."""
+    async def count_tabs(
+        self, tenant_id: TenantId, which: OrderFilter, *tabs: OrderTab
+    ) -> Mapping[OrderTab, int]:
+        """Count the filter's orders in each of these tabs, up to `MAX_COUNT`."""
         ...
 
     async def uses_preparing(self, tenant_id: TenantId) -> bool:

@@ -6,6 +6,7 @@ from typing import Any, Final
 from fastapi import Response
 
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
+from commerce_agent.application.queries.order_queries import OrderFilter, OrderTab
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.orders.pages import returns_waiting
 from gateway.interface.console.routing import console_router
@@ -47,6 +48,9 @@ async def _attention(view: View) -> Counter[str]:
         counts.update(await view.packing_queries.count(tenant))
     if caller.may(Scope.ORDERS_WRITE):
         counts["overdue"] = (await view.receivables.list(tenant, overdue_only=True, limit=1)).count
+        cash = OrderFilter(awaits_cash=True, include_tests=False)
+        sent = await view.order_overviews.count_tabs(tenant, cash, OrderTab.SENT)
+        counts["cash"] = sent[OrderTab.SENT]
         counts["returns"] = await returns_waiting(view)
     if caller.may_collect(Right.CHECK_PROOFS):
         counts["proofs"] = await view.payment_checks.count_to_check(tenant)

@@ -32,7 +32,9 @@ async def load_status(container: Container, caller: Caller, tenant_id: TenantId)
     if caller.may(Scope.CONVERSATIONS_READ):
         counts["inbox"] = await helpdesk.inbox_queries.needs_person(tenant_id)
     if caller.may(Scope.TICKETS_READ):
-        counts["tickets"] = await helpdesk.ticket_queries.unsolved(tenant_id)
+        counts["tickets"] = await helpdesk.ticket_queries.unsolved(
+            tenant_id, without_duplicates=True
+        )
     if caller.may_collect(Right.CHECK_PROOFS):
         counts["orders"] = await container.payment_checks.count_to_check(tenant_id)
     channels = await container.channel_queries.list(tenant_id)

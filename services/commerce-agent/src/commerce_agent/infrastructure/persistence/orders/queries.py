@@ -250,8 +250,9 @@ class SqlOrderOverviews(SqlQueries):
         row = (await self._execute(tenant_id, select(*counts))).one()
         return dict(zip(statuses, row, strict=True))
 
-    async def count_tabs(self, tenant_id: TenantId, which: OrderFilter) -> Mapping[OrderTab, int]:
-        tabs = (OrderTab.UNPAID, OrderTab.TO_SEND)
+    async def count_tabs(
+        self, tenant_id: TenantId, which: OrderFilter, *tabs: OrderTab
+    ) -> Mapping[OrderTab, int]:
         async with Transaction(self._database, tenant_id) as tx:
             where = await order_conditions(tx.connection, tenant_id, replace(which, tab=None))
             query = select(*(_count(tenant_id, _TABS[each], *where) for each in tabs))

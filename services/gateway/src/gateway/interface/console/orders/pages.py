@@ -75,7 +75,7 @@ async def _order_filter(
         first_day, last_day = sorted((first_day, last_day))
     return OrderFilter(
         statuses=[status] if status else [],
-        tab=tab,
+        tab=None if status else tab,
         customer_id=customer,
         first_day=first_day,
         last_day=last_day,
@@ -101,7 +101,7 @@ async def order_list(view: CurrentView, which: Filter, cursor: str | None = None
         is_rest_overdue=is_rest_overdue,
         orders=orders,
         photos=await line_photos(view, *(each.order for each in orders.data)),
-        counts=await overviews.count_tabs(view.tenant_id, which),
+        counts=await overviews.count_tabs(view.tenant_id, which, OrderTab.UNPAID, OrderTab.TO_SEND),
         may_export=view.caller.has_right(Right.EXPORT),
     )
 
@@ -160,7 +160,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         photos=await line_photos(view, order),
         numbers={str(each.order.id): each.order.number for each in (overview, *others.values())},
         is_payable=is_payable,
-        has_provider=await view.payments.offers_link(order),
+        offers_link=await view.payments.offers_link(order),
         is_overdue=is_rest_overdue(order, view.shop.timezone, utc_now()),
         has_other_unpaid=len(unpaid) > 1,
         is_correctable=is_correctable(order),

@@ -48,6 +48,7 @@ async def packing_page(
         counts=await packing_queries.count(view.tenant_id),
         shipments=await latest_shipments(view, [each.order.id for each in orders.data]),
         hold_of=packing_hold,
+        uses_preparing=await view.order_overviews.uses_preparing(view.tenant_id),
     )
 
 
