@@ -5,13 +5,15 @@ from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.tenants.role import Role
 from tests.support.browser import looking, weak_signal, without_waiting
-from tests.support.console import PHONE, page_problems, sign_in
+from tests.support.console import PASSWORD, PHONE, page_problems, sign_in
 from tests.support.servers.stack import a_product
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.browser
 
 TOUCH = {"viewport": PHONE, "has_touch": True, "is_mobile": True}
+CASH_BOOK = "/console/payments?tab=received"
+TRACKING = "JNE 0123456789"
 QUESTION = "mau bicara dengan orang"
 
 
@@ -40,7 +42,7 @@ async def a_waiting_chat(stack, slug):
     return shop, email, question
 
 
-async def test_a_chat_becomes_a_paid_order_with_nothing_sent_twice(stack, browser):
+async def test_a_chat_becomes_a_shipped_order_with_nothing_sent_twice(stack, browser):
     shop, email, question = await a_waiting_chat(stack, "sinyal")
     async with looking(browser, f"{stack.base_url}/console", **TOUCH) as (page, _):
         await sign_in(page, email)
@@ -63,6 +65,9 @@ async def test_a_chat_becomes_a_paid_order_with_nothing_sent_twice(stack, browse
         assert await page_problems(page) == []
         await page.get_by_role("link", name="Make an order").first.click()
         await page.locator("main").get_by_role("button", name="Kopi Susu").first.click()
+        await page.get_by_label("Delivery to an address").check()
+        await page.get_by_label("Delivery address").fill("Jl. Mawar 9, Coblong, Bandung 40132")
+        await page.get_by_label("Delivery address").blur()
         await page.locator("#order-form [type=submit]").last.click()
         await expect(page.locator("#order-form")).to_have_count(0)
         [order] = (await shop.call("GET", "/orders"))["data"]
@@ -77,6 +82,28 @@ async def test_a_chat_becomes_a_paid_order_with_nothing_sent_twice(stack, browse
     reply, _bill = await staff_sends(stack, shop)
     assert tuple(reply) == ("Harga bordir:\n15rb", question.native_id)
     assert len(signal.dropped) == 3
+
+    packer = {"email": "eka@example.com", "name": "Eka", "password": PASSWORD, "preset": "packing"}
+    await shop.call("POST", "/members", packer)
+    async with looking(browser, f"{stack.base_url}/console/packing", **TOUCH) as (page, _):
+        await sign_in(page, packer["email"])
+        signal = await weak_signal(page)
+        await page.get_by_label(order["number"]).tap()
+        await press(page, "Enter tracking numbers")
+        await page.locator(".parcel").get_by_label(order["number"]).fill(TRACKING)
+        await press(page, "Save and mark as shipped")
+        await expect(page.locator("#parcels")).to_have_text("Rows saved: 1 of 1.")
+
+    async def notices():
+        [chat] = await shop.conversations()
+        return [each for each in await shop.messages(chat) if TRACKING in str(each)]
+
+    await until(notices)
+    [order] = (await shop.call("GET", "/orders"))["data"]
+    assert (order["status"], order["tracking"]) == ("shipped", TRACKING)
+    timeline = (await shop.call("GET", f"/orders/{order['id']}/timeline"))["data"]
+    assert [each["caller_name"] for each in timeline if each["name"] == "order.shipped"] == ["Eka"]
+    assert (len(await notices()), len(signal.dropped)) == (1, 1)
 
 
 async def test_replies_wait_for_the_connection_and_for_a_new_session(stack, browser):
@@ -131,3 +158,96 @@ async def test_a_control_that_saves_itself_does_so_when_the_connection_returns(s
             await press(page, "Keep editing")
             await page.context.set_offline(False)
         await expect(page.locator("html")).to_have_attribute("lang", "id")
+
+
+async def start_expense(page):
+    await press(page, "Add an expense")
+    await page.locator("#modal").get_by_label("Amount").fill("20.000")
+
+
+async def expense_count(stack, shop):
+    query = "SELECT count(*) FROM expenses WHERE tenant_id = $1"
+    return await stack.database.fetchval(query, shop.id)
+
+
+async def test_a_form_is_not_saved_in_the_shop_of_another_tab(stack, browser):
+    shops = [await stack.a_shop(slug) for slug in ("satu", "dua")]
+    member = {"email": "sari@example.com", "name": "Sari", "password": PASSWORD, "role": "admin"}
+    for shop in shops:
+        await shop.call("POST", "/members", member)
+    login = f"{stack.base_url}/console/login?shop="
+    async with (
+        looking(browser, f"{login}satu") as (page, _),
+        looking(browser, f"{login}dua") as (other, _),
+    ):
+        for each in (page, other):
+            await sign_in(each, member["email"])
+        await page.goto(stack.base_url + CASH_BOOK)
+        await start_expense(page)
+        await page.context.add_cookies(await other.context.cookies())
+        await press(page.locator("#modal"), "Save")
+        await expect(page.locator("#modal .form-error")).to_contain_text("Reload the page")
+        await expect(page.locator("#modal").get_by_label("Amount")).to_have_value("20.000")
+
+    assert [await expense_count(stack, shop) for shop in shops] == [0, 0]
+
+
+async def test_a_new_action_does_not_get_the_key_of_a_lost_one(stack, browser):
+    shop = await stack.a_shop("ulang")
+    email = await stack.hire(shop.id, name="Sari", role=Role.ADMIN)
+    async with looking(browser, stack.base_url + CASH_BOOK) as (page, _):
+        await sign_in(page, email)
+        signal = await weak_signal(page, latency_ms=0, kbit=20_000)
+        signal.drops_all = True
+        await start_expense(page)
+        await press(page.locator("#modal"), "Save")
+        await expect(page.locator("#modal .form-error")).to_contain_text("No connection.")
+        await page.locator("#modal").evaluate("(dialog) => dialog.close()")
+        signal.drops_all = False
+        await start_expense(page)
+        await press(page.locator("#modal"), "Save")
+        await expect(page.locator("#modal")).to_be_hidden()
+
+        taps = [["POST", "/a"], ["POST", "/a"], ["DELETE", "/a"], ["POST", "/a"]]
+        keys = await page.evaluate(
+            """async (taps) => {
+                const { keyFor } = await import("/static/console/shell/sending.js");
+                return taps.map(([method, url]) => keyFor(method, url, null, new Event("click")));
+            }""",
+            taps,
+        )
+
+    assert [keys.index(each) for each in keys] == [0, 0, 2, 3]
+    assert await expense_count(stack, shop) == 2
+
+
+async def test_a_refused_reply_stays_in_sight_until_sign_out(stack, browser):
+    _, email, _ = await a_waiting_chat(stack, "tolak")
+    async with looking(browser, f"{stack.base_url}/console") as (page, _):
+        await sign_in(page, email)
+        await page.locator(".person").click()
+        held = []
+        await page.route("**/messages", lambda route: held.append(route))
+        field, notice = page.get_by_label("Write a message"), page.locator("#refused")
+        with without_waiting():
+            await field.fill("Stok ada")
+            await press(page, "Send")
+            await page.locator(".modes").get_by_text("Note", exact=True).click()
+            await field.fill("Sering menawar")
+            await until(lambda: held)
+            gone = {"code": "not_found", "detail": "No such chat."}
+            await held[0].fulfill(status=404, content_type="application/problem+json", json=gone)
+            await expect(notice).to_contain_text("No such chat.")
+        await expect(field).to_have_value("Sering menawar")
+
+        await page.goto(f"{stack.base_url}/console/orders")
+        await expect(notice).to_contain_text("Stok ada")
+        assert await page_problems(page) == []
+        await press(page, "Sign out")
+        await expect(page.locator("#confirm")).to_contain_text("Unsent messages will be lost.")
+        await press(page.locator("#confirm"), "Sign out")
+        await expect(page.locator("[name=password]")).to_be_visible()
+        stored = await page.evaluate("JSON.stringify(localStorage)")
+
+    assert "Stok ada" not in stored
+    assert "menawar" not in stored

@@ -22,9 +22,7 @@ LANGUAGE plpgsql SECURITY DEFINER
 SET search_path = public, pg_temp SET enable_seqscan = off SET jit = off AS $$
 BEGIN
     PERFORM audit_write(o.tenant_id, NEW.name, o.id, o.number, jsonb_build_object(
-        'currency', o.currency, 'changes', CASE NEW.name
-            WHEN 'order.corrected' THEN coalesce(NEW.body->'changes', '[]')
-            ELSE '[{"field": "status", "old": "confirmed", "new": "cancelled"}]' END))
+        'currency', o.currency, 'changes', coalesce(NEW.body->'changes', '[]')))
     FROM orders o WHERE o.tenant_id = NEW.tenant_id AND o.id = CAST(NEW.order_key AS uuid)
       AND o.number IS NOT NULL
       AND (NEW.caller_name IS NOT NULL OR NEW.body->>'actor' NOT IN ('customer', 'platform'));
@@ -32,20 +30,23 @@ BEGIN
 END
 $$""",
     """CREATE TRIGGER audit_order AFTER INSERT ON domain_events
-FOR EACH ROW WHEN (NEW.name IN ('order.corrected', 'order.cancelled'))
+FOR EACH ROW WHEN (NEW.name IN ('order.corrected', 'order.cancelled')
+    OR (NEW.name = 'order.tracking_set' AND NEW.body->'changes' <> '[]'))
 EXECUTE FUNCTION audit_order()""",
     """CREATE FUNCTION erase_order_changes() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
 BEGIN
     UPDATE domain_events SET body = body || '{"changes": []}'
-    WHERE tenant_id = NEW.tenant_id AND order_key = NEW.id::text AND name = 'order.corrected';
+    WHERE tenant_id = NEW.tenant_id AND order_key = NEW.id::text AND body->'changes' <> '[]';
     UPDATE audit_log SET data = data - 'changes'
-    WHERE tenant_id = NEW.tenant_id AND subject_id = NEW.id AND action = 'order.corrected';
+    WHERE tenant_id = NEW.tenant_id AND subject_id = NEW.id
+      AND action IN ('order.corrected', 'order.tracking_set');
     RETURN NULL;
 END
 $$""",
     """CREATE TRIGGER erase_order_changes AFTER UPDATE OF delivery ON orders
-FOR EACH ROW WHEN (NEW.delivery IS NULL AND NEW.corrected_at IS NOT NULL)
+FOR EACH ROW WHEN (NEW.delivery IS NULL AND (NEW.corrected_at IS NOT NULL
+    OR OLD.delivery IS NOT NULL OR (OLD.tracking <> '' AND NEW.tracking = '')))
 EXECUTE FUNCTION erase_order_changes()""",
     """ALTER TABLE domain_events ALTER caller_name SET DEFAULT nullif(nullif(convert_from(
     decode(current_setting('app.actor', true), 'hex'), 'UTF8'), '')::jsonb->>'name', '')""",
@@ -58,6 +59,8 @@ def upgrade() -> None:
 
 
 def downgrade() -> None:
+    # The previous release would give these members every right of an agent.
+    op.execute("UPDATE memberships SET active = false WHERE preset IS NOT NULL")
     op.execute("ALTER TABLE domain_events DROP caller_name")
     op.execute("DROP FUNCTION audit_order, erase_order_changes CASCADE")
     op.execute(_AUDIT_MEMBER.format(columns="", shown=""))

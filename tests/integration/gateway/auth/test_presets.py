@@ -171,7 +171,7 @@ async def test_history_and_audit_log_keep_old_values_until_erasure(
     assert {each["actor"]["name"] for each in (corrected, cancelled)} == {"Dewi"}
     assert changes(corrected)["address"] == (ADDRESS, moved)
     assert changes(corrected).keys() == {"address", "items", "total"}
-    assert changes(cancelled) == {"status": ("confirmed", "cancelled")}
+    assert cancelled["action"] == "order.cancelled"
     assert (await api.must("GET", f"{url}/timeline"))["data"][-1]["caller_name"] == "Dewi"
     pages = (f"/console{url}", "/console/settings/audit-log")
     for page in pages:
@@ -184,3 +184,38 @@ async def test_history_and_audit_log_keep_old_values_until_erasure(
     (await api.ask("DELETE", f"/customers/{order['customer_id']}")).raise_for_status()
     for page in pages:
         assert "Coblong" not in await text_of(http, page, owner)
+
+
+async def test_a_replaced_tracking_number_is_kept_until_erasure(api, http, gateway_db, shop, owner):
+    order = await (await PackingShop(api.must).open()).paid()
+    _, packer = await a_member(gateway_db, shop, name="Dewi", preset="packing")
+    url, numbers = f"/orders/{order['id']}", ("JNE 0123456789", "JNE 9876543210")
+    await api.must("POST", f"{url}/ship", {})
+    for each in numbers:
+        (await api.ask("PUT", f"{url}/tracking", {"tracking": each}, packer)).raise_for_status()
+
+    [entry] = await entries(http, gateway_db, shop, category="orders")
+    assert (entry["actor"]["name"], changes(entry)) == ("Dewi", {"tracking": numbers})
+    pages = (f"/console{url}", "/console/settings/audit-log")
+    for page in pages:
+        assert numbers[0] in await text_of(http, page, owner)
+
+    await api.must("POST", f"{url}/deliver", {})
+    await gateway_db.execute("DELETE FROM sends WHERE tenant_id = $1", shop.id)
+    (await api.ask("DELETE", f"/customers/{order['customer_id']}")).raise_for_status()
+    for page in pages:
+        assert numbers[0] not in await text_of(http, page, owner)
+
+
+async def test_a_cashier_edits_a_customer_but_does_not_block_or_merge(api, gateway_db, shop):
+    one, other = [await api.must("POST", "/customers", {"name": name}) for name in ("Ani", "Tia")]
+    _, cashier = await a_member(gateway_db, shop, preset="cashier")
+    url, key = f"/customers/{one['id']}", await a_key(gateway_db, shop, "customers:write")
+
+    (await api.ask("PATCH", url, {"name": "Ibu Ani"}, cashier)).raise_for_status()
+    for call in (
+        ("PATCH", url, {"blocked": True}),
+        ("POST", f"{url}/merge", {"customer_id": other["id"]}),
+    ):
+        is_problem(await api.ask(*call, cashier), 403, "scope_missing")
+        (await api.ask(*call, key)).raise_for_status()

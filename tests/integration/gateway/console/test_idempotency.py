@@ -132,6 +132,17 @@ async def test_a_response_is_encrypted_and_an_erasure_removes_it(
     assert [each["body"] for each in await gateway_db.fetch(stored, shop.id)] == [None]
 
 
+async def test_a_new_secret_is_not_stored_for_a_retry(http, gateway_db, shop, owner):
+    url, form = "/console/settings/api-keys", {"name": "Kasir", "access": "read"}
+    before = await count(gateway_db, shop, "api_keys")
+    first, again = [await http.post(url, data=form, headers=owner | KEY) for _ in range(2)]
+
+    assert (first.status_code, again.json()["code"]) == (200, "form_outcome_unknown")
+    assert await count(gateway_db, shop, "api_keys") == before + 1
+    size = "SELECT length(body) FROM idempotency_keys WHERE tenant_id = $1"
+    assert await gateway_db.fetchval(size, shop.id) < 100
+
+
 async def test_signing_in_says_why_only_if_a_console_page_was_open(http):
     cookie, reason = {"cookie": "return_to=%2Fconsole%2Forders"}, "Your session has ended."
     came_from = {"referer": "http://localhost/console/orders"}

@@ -148,16 +148,16 @@ class Member(Aggregate):
         available: bool | None = None,
         active: bool | None = None,
         preset: Preset | None = None,
-        drop_preset: bool = False,
+        sets_preset: bool = False,
         rights: Collection[Right] | None = None,
     ) -> None:
-        """Update the given fields; ``None`` leaves a field unchanged.
+        """Update the given fields; ``None`` leaves one unchanged, except with ``sets_preset``.
 
         A new preset brings its default rights, and a role other than agent drops the preset.
 
         Raises `BadText`, `BadRights`.
         """
-        if preset is None and not drop_preset and role in (None, Role.AGENT):
+        if preset is None and not sets_preset and role in (None, Role.AGENT):
             preset = self.preset
         if rights is None and preset is self.preset:
             rights = self.rights

@@ -200,6 +200,8 @@ class OrderTrackingSet(OrderEvent):
 
     number: str
     is_shipped: bool
+    changes: tuple[dict[str, Any], ...] = ()
+    """As in `OrderCorrected`, if the order had a tracking number before."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -40,7 +40,7 @@ class MemberRepository(Protocol):
         """Raises `MemberNotFound`."""
         ...
 
-    async def get_active(self, user_id: UserId) -> Member:
+    async def get_assignable(self, user_id: UserId) -> Member:
         """Return a member to assign. Raises `NotAssignable`, and `MemberNotFound` if inactive."""
         ...
 

@@ -163,6 +163,11 @@ class Caller:
         if not _POWERFUL_SCOPES.isdisjoint(scopes):
             self.require_confirmation()
 
+    def require_of_member(self, scope: Scope) -> None:
+        """Raise `ScopeMissing` for a member without the scope. An API key does not need it."""
+        if self.member_id is not None:
+            self.require(scope)
+
     def has_right(self, right: Right) -> bool:
         """Check whether the shop allows the caller an action. Its scope is needed as well."""
         return right not in self.denied_rights

@@ -95,18 +95,17 @@ settings or prices.
 
 _MANAGING: Final = frozenset({Scope.ORDERS_WRITE, Scope.CUSTOMERS_WRITE})
 _FULFILLING: Final = frozenset({Scope.ORDERS_READ, Scope.ORDERS_FULFIL})
-_CHATTING: Final = frozenset({Scope.CONVERSATIONS_WRITE, Scope.TICKETS_WRITE, Scope.CHANNELS_READ})
-_CHAT_AIDS: Final = frozenset({Scope.DESK_READ, Scope.KNOWLEDGE_READ, Scope.CUSTOMERS_WRITE})
+_EVERY_PRESET: Final = frozenset(
+    {Scope.TENANT_READ, Scope.MEMBERS_READ, Scope.PRODUCTS_READ, Scope.STOCK_WRITE}
+)
 
 
 def scopes_of(role: Role, preset: Preset | None, rights: Collection[Right]) -> frozenset[Scope]:
-    """Return a member's scopes: those of the role, less what the preset's work does not need."""
-    scopes = ROLE_SCOPES[role]
+    """Return a member's scopes: those of the role, or else those that the preset's work needs."""
     if preset is None:
-        return scopes
-    scopes -= {Scope.ORDERS_WRITE}
-    if preset in PRESETS_WITHOUT_CHATS:
-        scopes -= _CHATTING | _CHAT_AIDS
+        return ROLE_SCOPES[role]
+    with_chats = ROLE_SCOPES[role] - {Scope.ORDERS_WRITE}
+    scopes = _EVERY_PRESET if preset in PRESETS_WITHOUT_CHATS else with_chats
     return scopes | (_MANAGING if Right.MANAGE_ORDERS in rights else _FULFILLING)
 
 

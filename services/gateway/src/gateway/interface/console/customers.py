@@ -120,12 +120,14 @@ async def save_customer(
 
 @router.post("/{customer_id}/block")
 async def block_customer(view: CurrentView, customer_id: CustomerId) -> Response:
+    view.require(Scope.CONVERSATIONS_WRITE)
     await _writer(view).update(view.tenant_id, customer_id, blocked=True)
     return done(_("Customer blocked"))
 
 
 @router.post("/{customer_id}/unblock")
 async def unblock_customer(view: CurrentView, customer_id: CustomerId) -> Response:
+    view.require(Scope.CONVERSATIONS_WRITE)
     await _writer(view).update(view.tenant_id, customer_id, blocked=False)
     return done(_("Customer unblocked"))
 

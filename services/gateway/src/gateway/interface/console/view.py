@@ -106,6 +106,12 @@ class View(Services):
         """Render a template that has no layout, such as a dialog's content."""
         return page(template, **(self._context() | values))
 
+    def secret(self, template: str, /, **values: Any) -> Response:
+        """Render a fragment that shows a secret once. It is not stored for a retry."""
+        response = self.fragment(template, **values)
+        response.headers["cache-control"] = "no-store"
+        return response
+
     def url_with(self, **changes: object) -> str:
         """Return this page's address with other query parameters, at the first page of its list."""
         current = dict(self.request.query_params) | {"cursor": None} | changes

@@ -25,7 +25,7 @@ from gateway.interface.http.api_route import Handler
 from gateway.interface.http.console_session import ConsoleSession
 from shared.kernel.errors import Conflict, Unavailable
 
-_FAILED: Final = StoredResponse(status=500, body=b"")
+_UNKNOWN: Final = StoredResponse(status=500, body=b"")
 
 
 class FormInProgress(Conflict):
@@ -65,7 +65,7 @@ async def handle_once(
         raise FormAlreadySaved from error
     except OutcomeUnknown as error:
         raise FormOutcomeUnknown from error
-    if stored == _FAILED:
+    if stored == _UNKNOWN:
         raise FormOutcomeUnknown
     if stored:
         return Response(stored.body, stored.status, stored.headers)
@@ -78,12 +78,13 @@ async def handle_once(
             if is_refusal and not isinstance(error, Unavailable):
                 await store.forget(attempt)
             else:
-                await store.finish(attempt, _FAILED)
+                await store.finish(attempt, _UNKNOWN)
         raise
     headers = {name: value for name, value in response.headers.items() if name != "set-cookie"}
     stored = StoredResponse(status=response.status_code, body=bytes(response.body), headers=headers)
+    is_secret = headers.get("cache-control") == "no-store"
     with suppress(Unavailable):
-        await store.finish(attempt, stored)
+        await store.finish(attempt, _UNKNOWN if is_secret else stored)
     return response
 
 

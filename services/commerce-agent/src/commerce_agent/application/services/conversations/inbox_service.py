@@ -147,7 +147,7 @@ class InboxService:
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
-            member = await uow.members.get_active(member_id)
+            member = await uow.members.get_assignable(member_id)
             await ensure_participant(uow, conversation.id, [member.id], actor=actor)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
@@ -182,7 +182,7 @@ class InboxService:
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
-            member = await uow.members.get_active(member_id)
+            member = await uow.members.get_assignable(member_id)
             await uow.participants.keep_draft(conversation.id, member.id, text)
             await uow.commit()
 
@@ -207,7 +207,7 @@ async def _assign(
 ) -> None:
     assignee = None if changes.unassign else conversation.assignee
     if changes.assignee is not None:
-        member = await uow.members.get_active(changes.assignee)
+        member = await uow.members.get_assignable(changes.assignee)
         assignee = member.id
         conversation.take_over(actor=member.name, at=at)
         await schedule_return_to_ai(uow, conversation, at=at)

@@ -70,7 +70,7 @@ class TicketService:
             if draft.board_id is not None:
                 await uow.ticket_boards.get(draft.board_id)
             if draft.assignee is not None:
-                await uow.members.get_active(draft.assignee)
+                await uow.members.get_assignable(draft.assignee)
             ticket = await open_ticket(uow, draft, opened_by=actor)
             await _add_assignee_to_conversation(uow, ticket, actor=actor)
             await uow.commit()
@@ -176,7 +176,7 @@ class TicketService:
         async with self.uow(tenant_id) as uow:
             ticket = await uow.tickets.get(ticket_id)
             if assignee is not None:
-                await uow.members.get_active(assignee)
+                await uow.members.get_assignable(assignee)
             ticket.assign(assignee, actor=actor, at=await uow.now())
             await _add_assignee_to_conversation(uow, ticket, actor=actor)
             await uow.commit()

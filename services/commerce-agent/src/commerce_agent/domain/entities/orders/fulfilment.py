@@ -104,12 +104,13 @@ class Fulfilment(Settlement):
         """Set or clear the tracking number, before or after shipping. Raises `BadText`."""
         cleaned = optional_line(tracking, field="tracking", longest=limits.TRACKING_NUMBER)
         if cleaned != self.tracking:
-            self.tracking = cleaned
+            old, self.tracking = self.tracking, cleaned
             self._record(
                 OrderTrackingSet(
                     **self._event_fields(at),
                     number=self.number or "",
                     is_shipped=self.fulfilment_status.is_dispatched,
+                    changes=({"field": "tracking", "old": old, "new": cleaned},) if old else (),
                 )
             )
 

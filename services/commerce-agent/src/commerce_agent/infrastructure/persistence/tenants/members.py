@@ -103,7 +103,7 @@ class SqlMemberRepository(OneRowRepository[Member]):
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         super().__init__(connection, tenant_id, _MEMBERS)
 
-    async def get_active(self, user_id: UserId) -> Member:
+    async def get_assignable(self, user_id: UserId) -> Member:
         member = await self.get(user_id)
         if not member.active:
             raise MemberNotFound

@@ -243,7 +243,8 @@ async def _body(tx: Transaction, delivery: Row[Any]) -> bytes:
         )
     params = {"tenant": tx.tenant_id, "event": delivery.event_id}
     event = (await tx.connection.execute(_EVENT, params)).one()
-    body = {name: value for name, value in event.body.items() if name != "changes"}  # personal
+    # An order's old and new values hold addresses, which an erasure could not take back.
+    body = {name: value for name, value in event.body.items() if name != "changes"}
     return event_body(delivery.type, event.occurred_at, body)
 
 

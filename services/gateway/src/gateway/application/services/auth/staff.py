@@ -104,7 +104,7 @@ class StaffService:
         password: str | None = None,
         preset: Preset | None = None,
         rights: Collection[Right] | None = None,
-        drop_preset: bool = False,
+        sets_preset: bool = False,
         by: Caller | None = None,
     ) -> Member:
         """Update the given fields. ``active=False`` or a new password ends the member's sessions.
@@ -131,7 +131,7 @@ class StaffService:
                 available=available,
                 active=active,
                 preset=preset,
-                drop_preset=drop_preset,
+                sets_preset=sets_preset,
                 rights=rights,
             )
             if before.is_owner and not member.is_owner:

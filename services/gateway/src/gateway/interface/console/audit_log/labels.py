@@ -14,6 +14,7 @@ FIELDS: Final = {
     "work": N_("Role"),
     "rights": N_("Rights"),
     "recipient": N_("Recipient"),
+    "tracking": N_("Tracking number"),
     "location": N_("Location"),
     "scheduled_at": N_("Agreed time"),
     "items": N_("Items"),

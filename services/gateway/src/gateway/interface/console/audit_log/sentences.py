@@ -27,6 +27,7 @@ ACTIONS: Final = {
     "recovery_code.used": N_("A recovery code of %(name)s was used."),
     "recovery_code.renewed": N_("%(name)s made new recovery codes."),
     "order.corrected": N_("%(actor)s corrected order %(name)s."),
+    "order.tracking_set": N_("%(actor)s changed the tracking number of order %(name)s."),
     "order.cancelled": N_("%(actor)s cancelled order %(name)s."),
     "payment.recorded": N_("%(actor)s recorded a payment of %(amount)s for order %(name)s."),
     "payment.reversed": N_("%(actor)s reversed a payment of %(amount)s for order %(name)s."),

@@ -164,7 +164,7 @@ class InboxPage:
             "only": None,
             "has_payment_links": is_test or (account and not account.simulated_only),
             "window": await self.window(values["conversation"]),
-            "draft": draft.text if draft else "",
+            "draft": draft,
             "quick_replies": [reply for reply in quick_replies.data if reply.active],
         }
 

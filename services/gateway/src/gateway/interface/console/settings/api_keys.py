@@ -51,7 +51,7 @@ async def create_key(view: CurrentView, form: Annotated[KeyForm, Form()]) -> Res
     key, _row = await view.authentication.api_keys.issue(
         view.tenant_id, form.name, scopes, expires_at=expires_at, by=view.caller
     )
-    return view.fragment(
+    return view.secret(
         "console/settings/secret.html",
         title=_("Your new API key"),
         secret=key,

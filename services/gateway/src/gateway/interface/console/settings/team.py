@@ -135,7 +135,7 @@ async def update_member(
     view: CurrentView, member_id: UserId, form: Annotated[MemberForm, Form()]
 ) -> Response:
     member = await view.staff.change(
-        view.tenant_id, member_id, **form.arguments(), drop_preset=True, by=view.caller
+        view.tenant_id, member_id, **form.arguments(), sets_preset=True, by=view.caller
     )
     is_self = member_id == view.caller.member_id
     if is_self and member.role is Role.AGENT:
@@ -206,6 +206,6 @@ def _link_dialog(view: CurrentView, link: IssuedLink) -> Response:
     )
     share = f"https://wa.me/?text={quote(message, safe='')}"
     sends_email = view.password_links.sends_email
-    return view.fragment(
+    return view.secret(
         "console/settings/link.html", link=link, url=url, share=share, sends_email=sends_email
     )

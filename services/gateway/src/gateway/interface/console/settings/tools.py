@@ -178,4 +178,4 @@ def _comma_separated(text: str) -> list[str]:
 
 def _secret_dialog(view: CurrentView, secret: str, hint: str) -> Response:
     title = _("Signing secret")
-    return view.fragment("console/settings/secret.html", title=title, secret=secret, hint=hint)
+    return view.secret("console/settings/secret.html", title=title, secret=secret, hint=hint)

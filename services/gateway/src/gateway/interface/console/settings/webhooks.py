@@ -143,4 +143,4 @@ def _endpoint_dialog(view: CurrentView, endpoint: EndpointRow | None) -> Respons
 
 def _secret_dialog(view: CurrentView, secret: str, hint: str) -> Response:
     title = _("Signing secret")
-    return view.fragment("console/settings/secret.html", title=title, secret=secret, hint=hint)
+    return view.secret("console/settings/secret.html", title=title, secret=secret, hint=hint)

@@ -37,7 +37,9 @@ Proof = Annotated[PasswordAndCodeForm, Form()]
 async def two_factor_page(view: CurrentView) -> Response:
     """Show a started set-up again: a phone may reload the page after a visit to the app."""
     two_factor = await view.two_factor.status(view.session.session)
-    return _uncached(await view.page("console/two_factor/page.html", two_factor=two_factor))
+    response = await view.page("console/two_factor/page.html", two_factor=two_factor)
+    response.headers["cache-control"] = "no-store"
+    return response
 
 
 @router.post("/start")
@@ -94,9 +96,4 @@ def _field_errors() -> Iterator[None]:
 
 
 def _recovery_codes(view: View, codes: list[str]) -> Response:
-    return _uncached(view.fragment("console/two_factor/recovery_codes.html", codes=codes))
-
-
-def _uncached(response: Response) -> Response:
-    response.headers["cache-control"] = "no-store"
-    return response
+    return view.secret("console/two_factor/recovery_codes.html", codes=codes)

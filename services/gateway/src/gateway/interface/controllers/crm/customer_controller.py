@@ -159,6 +159,7 @@ async def update_customer(
     customer_id: CustomerId,
     body: CustomerUpdate,
     tenant: Writer,
+    caller: CurrentCaller,
     customers: Service[CustomerService],
     listed: Service[CustomerQueries],
     expected: common.ExpectedVersion,
@@ -169,6 +170,8 @@ async def update_customer(
     Returns 422 `bad_phone` for an invalid number, 409 `phone_taken` for another customer's, and 409
     `phone_required` if a number that chats use is removed.
     """
+    if body.blocked is not None:
+        caller.require_of_member(Scope.CONVERSATIONS_WRITE)
     customer = await customers.update(
         tenant, customer_id, **body.changes(), expected_version=expected
     )
@@ -219,6 +222,7 @@ async def merge_customers(
     customer_id: CustomerId,
     body: CustomerMerge,
     tenant: Writer,
+    caller: CurrentCaller,
     customers: Service[CustomerService],
     listed: Service[CustomerQueries],
     response: Response,
@@ -228,6 +232,7 @@ async def merge_customers(
     This customer remains and receives all of the other's data. Returns 422 `same_customer` if both
     ids are the same.
     """
+    caller.require_of_member(Scope.CONVERSATIONS_WRITE)
     customer = await customers.merge(tenant, customer_id, body.customer_id)
     common.set_etag(response, customer.version)
     return await listed.get(tenant, customer_id)

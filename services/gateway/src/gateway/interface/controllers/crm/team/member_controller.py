@@ -77,5 +77,5 @@ async def update_member(
     and 409 `last_owner` if the shop would have no owner left. A change that gives access is checked
     as adding a member is. Returns 422 `bad_rights` if role, preset and rights do not fit.
     """
-    drops = "preset" in body.model_fields_set and body.preset is None
-    return await staff.change(tenant, user_id, **body.changes(), drop_preset=drops, by=caller)
+    is_set = "preset" in body.model_fields_set
+    return await staff.change(tenant, user_id, **body.changes(), sets_preset=is_set, by=caller)

@@ -4,7 +4,6 @@ import { t } from "../shell/i18n.js";
 import { addToOutbox, enqueue, outbox, removeFromOutbox } from "../shell/outbox.js";
 import { refresh } from "../shell/regions.js";
 import { request } from "../shell/requests.js";
-import { toast } from "../shell/toast.js";
 import { hasFiles, sendFiles } from "./files.js";
 import { $, chatUrl, composerMode, textField } from "./page.js";
 import { completeShortcut, handleSuggestionKey } from "./suggestions.js";
@@ -19,13 +18,17 @@ const draftKey = (url) => `draft ${document.body.dataset.member} ${url}`;
 
 // A draft stays in this browser until the server has it. A note is never a reply's draft there.
 async function storeDraft(url, mode, text) {
-  const [key, draft] = [draftKey(url), JSON.stringify({ mode, text })];
-  localStorage.setItem(key, draft);
+  const [key, draft] = [draftKey(url), JSON.stringify({ mode, text, at: Date.now() })];
+  const isLatest = () => localStorage.getItem(key) === draft;
   const body = new URLSearchParams({ text: mode === "reply" ? text : "" });
+  // Replies wait in the same queue, so a stalled or outdated draft must not hold it.
+  const timeout = () => AbortSignal.timeout(5000);
+  const put = () =>
+    request(`${url}/draft`, { method: "PUT", body, keepalive: true, signal: timeout() });
   try {
-    await enqueue(() => request(`${url}/draft`, { method: "PUT", body, keepalive: true }));
-    if (!(mode === "note" && text) && localStorage.getItem(key) === draft)
-      localStorage.removeItem(key);
+    localStorage.setItem(key, draft);
+    await enqueue(() => isLatest() && put());
+    if (!(mode === "note" && text) && isLatest()) localStorage.removeItem(key);
   } catch {
     // It is sent again when the chat is next opened.
   }
@@ -57,16 +60,20 @@ function setQuote(message) {
   $("quote").firstElementChild.textContent = quote?.text;
 }
 
+// A note and a reply never share the field.
+const fitsField = ({ mode }) => !textField().value || mode === composerMode();
+
 function takeBack(message, error) {
-  if (message.mode === "note") $("composer").elements.as.value = "note";
+  $("composer").elements.as.value = message.mode;
   setText([message.text, textField().value].filter(Boolean).join("\n"));
   setQuote(quote ?? message.quote);
   showError($("composer"), error);
 }
 
 function takeBackRefused() {
-  const refused = outbox().findLast(({ url, error }) => error && url === chatUrl());
-  if (!refused || !textField()) return;
+  if (!textField()) return;
+  const refused = outbox().findLast((one) => one.error && one.url === chatUrl() && fitsField(one));
+  if (!refused) return;
   takeBack(refused, refused.error);
   saveDraft();
   removeFromOutbox(refused); // its event brings the next one
@@ -79,23 +86,21 @@ async function send(form) {
   const withFiles = hasFiles();
   if (withFiles && mode === "note") return showError(form, t("A note cannot have files."));
   if (!withFiles && !text.trim()) return;
-  if (!withFiles) addToOutbox(message);
   showError(form, "");
   setText("");
   setQuote(null);
   scrollToEnd();
-  if (!withFiles) return saveDraft();
   saveTimer = clearTimeout(saveTimer);
   try {
-    await sendFiles(url, text, message.quote);
+    if (withFiles) await sendFiles(url, text, message.quote);
+    else addToOutbox(message); // throws if the browser's storage is full
   } catch (error) {
-    if (form.isConnected) return takeBack(message, error.message);
-    storeDraft(url, mode, text);
-    toast(error.message, { error: true });
+    if (form.isConnected && fitsField(message)) return takeBack(message, error.message);
+    addToOutbox({ ...message, error: error.message });
   }
   if (!form.isConnected) return;
   saveDraft();
-  refresh($("talk-head"));
+  if (withFiles) refresh($("talk-head"));
 }
 
 document.addEventListener("submit", (event) => {
@@ -149,7 +154,8 @@ document.addEventListener("chat:opened", () => {
   if (!textField()) return;
   const draft = JSON.parse(localStorage.getItem(draftKey(chatUrl())));
   const isTyped = textField().value !== textField().defaultValue; // before this script had loaded
-  if (draft && !isTyped) {
+  const lag = Date.parse(textField().dataset.savedAt) - draft?.at; // behind another device's draft
+  if (draft && !isTyped && !(draft.mode === "reply" && lag > 60_000)) {
     if (draft.text) $("composer").elements.as.value = draft.mode;
     textField().value = draft.text;
   }

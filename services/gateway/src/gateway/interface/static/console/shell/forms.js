@@ -84,8 +84,8 @@ const isSubmitted = (ctx) => ctx.sourceEvent?.type === "submit" && !savesItself(
 // The key is chosen before htmx queues a request, so that a double tap has one key.
 document.addEventListener("htmx:config:request", ({ detail: { ctx } }) => {
   const { action, method, body, headers } = ctx.request;
-  if (isChange(action, method))
-    headers["idempotency-key"] = keyFor(action, body, { isForm: isSubmitted(ctx) });
+  const owner = isSubmitted(ctx) ? formOf(ctx) : ctx.sourceEvent;
+  if (isChange(action, method)) headers["idempotency-key"] = keyFor(method, action, body, owner);
 });
 
 document.addEventListener("htmx:before:request", ({ detail: { ctx } }) => {

@@ -9,7 +9,7 @@ import { upload } from "./uploads.js";
 export async function request(url, options = {}) {
   const { method, body } = options;
   const headers = { "hx-request": "true", "hx-current-url": location.href, ...options.headers };
-  if (isChange(url, method)) headers["idempotency-key"] ??= keyFor(url, body);
+  if (isChange(url, method)) headers["idempotency-key"] ??= keyFor(method, url, body, body);
   let response, text;
   try {
     const transport = body instanceof File ? upload : fetch;

@@ -6,7 +6,9 @@ const RETRY_DELAYS_MS = [500, 2000];
 // These change nothing, or nothing further when they are repeated.
 const KEYLESS = /\/(preview|draft|seen|presence\/\w+|logout)(\?|$)/;
 const TEMPORARY = ["form_in_progress", "database_unavailable", "internal_error", "request_timeout"];
-const unanswered = new Map();
+const changeOf = new WeakMap();
+const responses = new Map();
+let latest;
 
 export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 export const newKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
@@ -14,27 +16,26 @@ export const isChange = (url, method = "GET") => method !== "GET" && !KEYLESS.te
 export const isProblem = ({ headers }) =>
   headers.get("content-type")?.startsWith("application/problem+json");
 
-// Returns the key for a change, which stays the same until the server has answered. An edited form
-// keeps it too, so that the server can say that the first version was saved.
-export function keyFor(url, body, { isForm = false } = {}) {
+// Returns the key for a change. Its `owner`, a form, file or event, keeps the key until the server
+// has answered. An edited form does so too, so that the server can say that the first version was
+// saved. A new tap repeats only the latest change: after any other, it is a new action.
+export function keyFor(method, url, body, owner) {
   const fields = body instanceof File ? [["", body]] : [...(body ?? [])];
-  const content = JSON.stringify(fields, (_, each) =>
+  const content = JSON.stringify([method, url, fields], (_, each) =>
     each instanceof File ? [each.name, each.size] : each,
   );
-  const last = unanswered.get(url);
-  if (last?.content === content || (last && isForm && !last.isAnswered)) return last.key;
-  unanswered.set(url, { content, key: newKey() });
-  return unanswered.get(url).key;
+  const isForm = owner instanceof HTMLFormElement;
+  const last = changeOf.get(owner) ?? (isForm ? null : latest);
+  const headers = responses.get(last?.key);
+  // The key lasts while the next page loads, because a second tap then is still the same change.
+  const isOpen = !headers || headers.has("hx-redirect") || headers.has("hx-refresh");
+  const isSame = last?.content === content ? isOpen : isForm && !headers && last?.url === url;
+  latest = isSame ? last : { url, content, key: newKey() };
+  if (owner) changeOf.set(owner, latest);
+  return latest.key;
 }
 
-// The key lasts while the next page loads, because a second tap then is still the same change.
-function release(key, { headers }) {
-  for (const [url, last] of unanswered) {
-    if (last.key !== key) continue;
-    last.isAnswered = true;
-    if (!headers.has("hx-redirect") && !headers.has("hx-refresh")) unanswered.delete(url);
-  }
-}
+addEventListener("reset", ({ target }) => changeOf.delete(target));
 
 // Returns the whole response and its problem's code. The response is missing if it was lost.
 async function attempt(url, options, transport) {
@@ -64,7 +65,7 @@ export async function send(url, options, transport = fetch) {
       if (!delays.length || !navigator.onLine) throw new TypeError("There was no response.");
       await sleep(delays.shift());
     } else {
-      release(key, response);
+      if (key) responses.set(key, response.headers);
       return response;
     }
   }

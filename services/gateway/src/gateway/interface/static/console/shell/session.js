@@ -16,7 +16,8 @@ export function mustSignIn({ status, headers }, code, isChange) {
   return isChange || hasUnsaved() || Boolean(document.querySelector("#composer textarea")?.value);
 }
 
-// Resolves when the page has a valid token again.
+// Resolves when there is a session again. If it is another member's or shop's, the page keeps its
+// old token, so that the server refuses its forms.
 export function signIn() {
   signingIn ??= new Promise((resolve, reject) => {
     const dialog = document.body.appendChild(document.createElement("dialog"));
@@ -31,8 +32,9 @@ export function signIn() {
         dialog.replaceChildren(page.querySelector(".entrance form").closest(".card"));
         return dialog.showModal();
       }
-      if (page.dataset.member !== document.body.dataset.member) return location.reload();
-      document.body.setAttribute(TOKEN, page.getAttribute(TOKEN));
+      if (page.dataset.member === document.body.dataset.member)
+        document.body.setAttribute(TOKEN, page.getAttribute(TOKEN));
+      else if (body) location.reload();
       dialog.remove();
       resolve();
     }
