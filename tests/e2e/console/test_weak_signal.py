@@ -177,8 +177,8 @@ async def test_a_form_is_not_saved_in_the_shop_of_another_tab(stack, browser):
         await shop.call("POST", "/members", member)
     login = f"{stack.base_url}/console/login?shop="
     async with (
-        looking(browser, f"{login}satu") as (page, _),
-        looking(browser, f"{login}dua") as (other, _),
+        looking(browser, login + shops[0].slug) as (page, _),
+        looking(browser, login + shops[1].slug) as (other, _),
     ):
         for each in (page, other):
             await sign_in(each, member["email"])
