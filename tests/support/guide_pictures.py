@@ -60,9 +60,9 @@ class _Shop:
         return orders[0] if orders else None
 
 
-def _transfer_proof():
+def _transfer_proof(sender):
     picture = Image.new("RGB", (480, 300), "#eef3fb")
-    lines = ("Transfer berhasil", "Rp197.000", "ke SEKAR BUSANA", "(contoh)")
+    lines = ("Transfer berhasil", "Rp197.000", f"dari {sender}", "(contoh)")
     font = ImageFont.load_default(34)
     ImageDraw.Draw(picture).text(
         (240, 150), "\n".join(lines), "#1b3557", font, "mm", 18, align="center"
@@ -79,7 +79,7 @@ async def _trade(shop):
         "PUT", "/payment-methods", {"methods": ["bank_transfer"], "bank_accounts": [account]}
     )
     for name, wish in _PAID.items():
-        order = await shop.chat(name, wish, _ADDRESS, "ya", _transfer_proof())
+        order = await shop.chat(name, wish, _ADDRESS, "ya", _transfer_proof(name))
         await shop.call("POST", f"/orders/{order['id']}/approve-proof", {})
     for step in ("prepare", "ship", "deliver"):
         await shop.call("POST", f"/orders/{order['id']}/{step}", {})
@@ -93,7 +93,7 @@ async def _trade(shop):
         {"order_id": order["id"], "items": [item | {"wanted_variant_id": larger["id"]}]},
     )
     unchecked = await shop.chat(
-        "Nadia Safitri", "mau dress laras navy ukuran M 1", _ADDRESS, "ya", _transfer_proof()
+        "Nadia Safitri", "mau dress laras navy ukuran M 1", _ADDRESS, "ya", _transfer_proof("Nadia")
     )
     await shop.chat("Wulan Sari", "LANGGANAN PROMO", "kak, ada hijab voal?", "minta staf")
     await shop.chat("Rara Anjani", "LANGGANAN PROMO", "ada rok plisket?", "yang hitam 1 ya")
