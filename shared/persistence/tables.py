@@ -235,8 +235,10 @@ ACTIVITY = (
 )
 """The events that staff see in a conversation's timeline."""
 
-_CALLER_NAME = """nullif(nullif(convert_from(
-    decode(current_setting('app.actor', true), 'hex'), 'UTF8'), '')::jsonb->>'name', '')"""
+_CALLER_NAME = (  # as PostgreSQL prints it, because alembic cannot compare defaults that are null
+    "NULLIF(((NULLIF(convert_from(decode(current_setting('app.actor'::text, true), 'hex'::text),"
+    " 'UTF8'::name), ''::text))::jsonb ->> 'name'::text), ''::text)"
+)
 domain_events = Table(
     "domain_events",
     metadata,
