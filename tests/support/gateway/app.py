@@ -19,7 +19,7 @@ import orjson
 from asgi_lifespan import LifespanManager
 from pydantic import SecretStr
 
-from commerce_agent.domain.value_objects.tenants.role import Preset
+from commerce_agent.domain.value_objects.tenants.role import MemberPreset
 from gateway.main import create_api, create_app, serve
 from shared.config.settings import HttpSettings, PlatformSettings, SecuritySettings
 from shared.kernel.ids import ChannelId, TenantId, new_id
@@ -213,7 +213,7 @@ async def a_member(
         "INSERT INTO memberships (tenant_id, id, name, email, role, team, sees, preset, rights)"
         " VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)",
         *(shop.id, member, name, email, role, team, sees, preset),
-        list(Preset(preset).default_rights) if preset else [],
+        list(MemberPreset(preset).default_rights) if preset else [],
     )
     token = secrets.token_urlsafe(32)
     key = read_secret_key(PEPPER, "API_KEY_PEPPER")

@@ -9,7 +9,7 @@ import pytest
 from fastapi import FastAPI
 from fastapi.routing import iter_route_contexts
 
-from commerce_agent.domain.value_objects.tenants.role import Preset
+from commerce_agent.domain.value_objects.tenants.role import MemberPreset
 from gateway.interface.routes import api
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import new_id
@@ -64,7 +64,7 @@ async def test_each_route_admits_the_declared_presets(http, gateway_db, shop, wi
     api.include_routes(app)
     routes = [(m, each.path) for each in iter_route_contexts(app.routes) for m in each.methods]
     members = {
-        each: await console_member(gateway_db, shop, "agent", preset=each) for each in Preset
+        each: await console_member(gateway_db, shop, "agent", preset=each) for each in MemberPreset
     }
     expected, wrong = expected_presets(), []
     for method, path in routes:
@@ -83,7 +83,7 @@ async def test_each_route_admits_the_declared_presets(http, gateway_db, shop, wi
             assert response.status_code != 401 or "webhook" in path, route
             if response.status_code != 403:
                 admitted.add(preset)
-        found = "all" if admitted == set(Preset) else ",".join(sorted(admitted)) or "none"
+        found = "all" if admitted == set(MemberPreset) else ",".join(sorted(admitted)) or "none"
         if found != expected.get(route, "none"):
             wrong.append(f"{found} {route}")
 
@@ -91,7 +91,7 @@ async def test_each_route_admits_the_declared_presets(http, gateway_db, shop, wi
     assert not wrong, f"if this is meant, declare it in {EXPECTED.name}:\n" + "\n".join(wrong)
 
 
-@pytest.mark.parametrize("preset", Preset)
+@pytest.mark.parametrize("preset", MemberPreset)
 async def test_mcp_offers_the_presets_tools(http, gateway_db, shop, preset):
     _, session = await a_member(gateway_db, shop, preset=preset)
     async with connected(http, session) as client:
@@ -100,7 +100,7 @@ async def test_mcp_offers_the_presets_tools(http, gateway_db, shop, preset):
     assert offered == TOOLS | (set() if preset == "packing" else {"list_customers"})
 
 
-@pytest.mark.parametrize("preset", Preset)
+@pytest.mark.parametrize("preset", MemberPreset)
 async def test_no_link_is_forbidden_and_only_chat_staff_find_a_chats_text(
     http, gateway_db, shop, packing_api, preset
 ):

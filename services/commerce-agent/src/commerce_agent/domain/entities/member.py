@@ -10,7 +10,7 @@ from commerce_agent.domain.events.tenant_events import MemberAdded, MemberChange
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.role import (
     PRESETS_WITHOUT_CHATS,
-    Preset,
+    MemberPreset,
     Right,
     Role,
     Visibility,
@@ -73,7 +73,7 @@ class Member(Aggregate):
     team: str = ""
     sees: Visibility = Visibility.ALL
     """The conversations visible to an agent. Owners and admins see all."""
-    preset: Preset | None = None
+    preset: MemberPreset | None = None
     rights: tuple[Right, ...] = ()
     """The rights of an agent with a preset. The shop decides for other agents."""
     available: bool = True
@@ -98,7 +98,7 @@ class Member(Aggregate):
         team: str = "",
         sees: Visibility = Visibility.ALL,
         password_hash: str | None = None,
-        preset: Preset | None = None,
+        preset: MemberPreset | None = None,
         rights: Collection[Right] | None = None,
     ) -> "Member":
         """Create a member. Raises `BadText`, `BadEmail`, `BadRights`."""
@@ -147,7 +147,7 @@ class Member(Aggregate):
         sees: Visibility | None = None,
         available: bool | None = None,
         active: bool | None = None,
-        preset: Preset | None = None,
+        preset: MemberPreset | None = None,
         sets_preset: bool = False,
         rights: Collection[Right] | None = None,
     ) -> None:
@@ -198,7 +198,7 @@ class Member(Aggregate):
 
 
 def checked_rights(
-    role: Role, preset: Preset | None, rights: Collection[Right] | None
+    role: Role, preset: MemberPreset | None, rights: Collection[Right] | None
 ) -> tuple[Right, ...]:
     """Return a member's own rights; ``None`` asks for the preset's. Raises `BadRights`."""
     if rights is None:

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.domain.value_objects.tenants.role import Preset, Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import MemberPreset, Right, Role, Visibility
 from gateway.domain.entities.api_key import Scope
 from shared.kernel.ids import TenantId
 
@@ -69,7 +69,7 @@ class Session:
     """The console's language; ``None`` follows the browser."""
     agent_rights: frozenset[Right] = frozenset()
     """The rights of agents without a preset."""
-    preset: Preset | None = None
+    preset: MemberPreset | None = None
     rights: tuple[Right, ...] = ()
     is_confirmed: bool = False
     """True for a few minutes after the member has given their password again."""

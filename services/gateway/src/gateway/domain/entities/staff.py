@@ -5,7 +5,7 @@ from typing import Final
 
 from commerce_agent.domain.value_objects.tenants.role import (
     PRESETS_WITHOUT_CHATS,
-    Preset,
+    MemberPreset,
     Right,
     Role,
 )
@@ -100,7 +100,9 @@ _EVERY_PRESET: Final = frozenset(
 )
 
 
-def scopes_of(role: Role, preset: Preset | None, rights: Collection[Right]) -> frozenset[Scope]:
+def scopes_of(
+    role: Role, preset: MemberPreset | None, rights: Collection[Right]
+) -> frozenset[Scope]:
     """Return a member's scopes: those of the role, or else those that the preset's work needs."""
     if preset is None:
         return ROLE_SCOPES[role]

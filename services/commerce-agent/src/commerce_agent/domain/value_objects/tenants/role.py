@@ -37,7 +37,7 @@ SHOP_RIGHTS: Final = frozenset(Right) - {Right.MANAGE_ORDERS}
 """The rights that a shop decides for its agents without a preset. They always have the others."""
 
 
-class Preset(StrEnum):
+class MemberPreset(StrEnum):
     """The work of an agent who has rights of their own. One without a preset does all of it."""
 
     CHAT = "chat"
@@ -47,13 +47,13 @@ class Preset(StrEnum):
     @property
     def default_rights(self) -> tuple[Right, ...]:
         return {
-            Preset.CHAT: (Right.MANAGE_ORDERS,),
-            Preset.PACKING: (),
-            Preset.CASHIER: (Right.MANAGE_ORDERS, Right.TAKE_CASH, Right.CHECK_PROOFS),
+            MemberPreset.CHAT: (Right.MANAGE_ORDERS,),
+            MemberPreset.PACKING: (),
+            MemberPreset.CASHIER: (Right.MANAGE_ORDERS, Right.TAKE_CASH, Right.CHECK_PROOFS),
         }[self]
 
 
-PRESETS_WITHOUT_CHATS: Final = (Preset.PACKING, Preset.CASHIER)
+PRESETS_WITHOUT_CHATS: Final = (MemberPreset.PACKING, MemberPreset.CASHIER)
 """Their members see no conversation or ticket, and are given none."""
 
 
@@ -74,4 +74,4 @@ class Viewer:
     id: UserId
     team: str
     sees: Visibility
-    preset: Preset | None = None
+    preset: MemberPreset | None = None

@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.domain.value_objects.tenants.role import Preset, Role, Viewer, Visibility
+from commerce_agent.domain.value_objects.tenants.role import MemberPreset, Role, Viewer, Visibility
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from shared.channels.capabilities import kinds_with
 from shared.kernel.ids import ChannelId
@@ -83,7 +83,7 @@ async def recipients(tx: Transaction) -> dict[UserId, Recipient]:
                 id=row.id,
                 team=row.team,
                 sees=Visibility(row.sees),
-                preset=row.preset and Preset(row.preset),
+                preset=row.preset and MemberPreset(row.preset),
             )
             if row.role == Role.AGENT
             else None,

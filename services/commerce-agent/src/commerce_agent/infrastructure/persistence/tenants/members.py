@@ -30,7 +30,7 @@ from commerce_agent.domain.entities.member import (
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.role import (
     PRESETS_WITHOUT_CHATS,
-    Preset,
+    MemberPreset,
     Right,
     Role,
     Visibility,
@@ -149,7 +149,7 @@ def access_fields(row: RowMapping) -> dict[str, Any]:
     return {
         "role": Role(row["role"]),
         "sees": Visibility(row["sees"]),
-        "preset": row["preset"] and Preset(row["preset"]),
+        "preset": row["preset"] and MemberPreset(row["preset"]),
         "rights": tuple(each for each in Right if each in row["rights"]),
     }
 

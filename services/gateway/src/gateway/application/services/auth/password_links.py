@@ -19,7 +19,7 @@ from commerce_agent.domain.entities.member import (
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.domain.value_objects.tenants.role import Preset, Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import MemberPreset, Right, Role, Visibility
 from gateway.application.ports.auth import PasswordLinkStore, Sessions
 from gateway.application.services.auth.staff import (
     StaffService,
@@ -88,7 +88,7 @@ class PasswordLinks:
         role: Role,
         team: str = "",
         sees: Visibility = Visibility.ALL,
-        preset: Preset | None = None,
+        preset: MemberPreset | None = None,
         rights: Collection[Right] | None = None,
         by: Caller,
     ) -> IssuedLink:

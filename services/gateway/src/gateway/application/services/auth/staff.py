@@ -13,7 +13,7 @@ from commerce_agent.domain.entities.member import (
     normalize_email,
 )
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.tenants.role import Preset, Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import MemberPreset, Right, Role, Visibility
 from gateway.application.ports.auth import Accounts
 from gateway.application.services.auth.passwords import Passwords
 from gateway.domain.entities.api_key import Caller, Scope
@@ -56,7 +56,7 @@ class StaffService:
         role: Role,
         team: str = "",
         sees: Visibility = Visibility.ALL,
-        preset: Preset | None = None,
+        preset: MemberPreset | None = None,
         rights: Collection[Right] | None = None,
         by: Caller | None = None,
     ) -> Member:
@@ -102,7 +102,7 @@ class StaffService:
         available: bool | None = None,
         active: bool | None = None,
         password: str | None = None,
-        preset: Preset | None = None,
+        preset: MemberPreset | None = None,
         rights: Collection[Right] | None = None,
         sets_preset: bool = False,
         by: Caller | None = None,
@@ -201,7 +201,10 @@ def _gains_access(before: Member, after: Member) -> bool:
 
 
 def check_may_grant(
-    by: Caller | None, role: Role, preset: Preset | None = None, rights: Collection[Right] = ()
+    by: Caller | None,
+    role: Role,
+    preset: MemberPreset | None = None,
+    rights: Collection[Right] = (),
 ) -> None:
     """Check that the caller may give somebody this access, or the way into an account with it.
 

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from commerce_agent.domain.entities.member import AlreadyMember, BadEmail, Member
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.tenants.role import Preset, Right, Role, Visibility
+from commerce_agent.domain.value_objects.tenants.role import MemberPreset, Right, Role, Visibility
 from gateway.application.services.auth.password_links import IssuedLink
 from gateway.application.services.auth.staff import StaffService
 from gateway.application.services.auth.two_factor import TwoFactor
@@ -23,9 +23,15 @@ from shared.kernel import limits
 router = console_router("/console/settings/team", Scope.MEMBERS_WRITE, fresh=True)
 
 ROLES: Final = {
-    Preset.CHAT: (N_("Chats"), N_("Answers chats and tickets, and manages orders.")),
-    Preset.PACKING: (N_("Packing"), N_("Packs and ships. Sees no chats and changes no order.")),
-    Preset.CASHIER: (N_("Cashier"), N_("Manages orders, takes cash and checks proofs. No chats.")),
+    MemberPreset.CHAT: (N_("Chats"), N_("Answers chats and tickets, and manages orders.")),
+    MemberPreset.PACKING: (
+        N_("Packing"),
+        N_("Packs and ships. Sees no chats and changes no order."),
+    ),
+    MemberPreset.CASHIER: (
+        N_("Cashier"),
+        N_("Manages orders, takes cash and checks proofs. No chats."),
+    ),
     Role.AGENT: (
         N_("All daily work"),
         N_(
@@ -56,11 +62,11 @@ VISIBILITIES: Final = {
 
 class MemberForm(FormModel):
     name: str = Field(min_length=1, max_length=limits.MEMBER_NAME)
-    role: Role | Preset = Role.AGENT
+    role: Role | MemberPreset = Role.AGENT
     team: str = Field(default="", max_length=limits.TEAM)
     sees: Visibility = Visibility.ALL
     rights: list[Right] = Field(default=[], max_length=len(Right))
-    rights_of: Preset | None = None
+    rights_of: MemberPreset | None = None
     """The preset whose rights the form showed. Another one starts with its default rights."""
 
     def arguments(self) -> dict[str, Any]:

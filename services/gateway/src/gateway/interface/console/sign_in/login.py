@@ -6,7 +6,7 @@ from urllib.parse import parse_qs, quote
 from fastapi import APIRouter, Depends, Request
 from starlette.responses import RedirectResponse, Response
 
-from commerce_agent.domain.value_objects.tenants.role import Preset
+from commerce_agent.domain.value_objects.tenants.role import MemberPreset
 from gateway.application.ports.auth import Session
 from gateway.application.services.auth.login import SignedIn
 from gateway.domain.entities.second_factor import CodeRequired, SignInExpired, WrongLoginCode
@@ -25,7 +25,10 @@ from shared.kernel.demo import DEMO_SLUGS
 router = APIRouter(include_in_schema=False)
 
 HOME = "/console/inbox"
-_INSTEAD_OF_INBOX = {Preset.PACKING: "/console/packing", Preset.CASHIER: "/console/orders"}
+_INSTEAD_OF_INBOX = {
+    MemberPreset.PACKING: "/console/packing",
+    MemberPreset.CASHIER: "/console/orders",
+}
 
 
 def start_page(session: Session | None, wanted: str | None = None) -> str:

@@ -8,7 +8,7 @@ from pydantic import Field
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.role import (
     SHOP_RIGHTS,
-    Preset,
+    MemberPreset,
     Right,
     Role,
     Visibility,
@@ -33,7 +33,7 @@ class MemberResponse(ResponseBody):
     role: Role
     team: str
     sees: Visibility
-    preset: Preset | None = None
+    preset: MemberPreset | None = None
     rights: list[Right] = Field(default=[], description="Empty without a preset.")
     available: bool
     active: bool
@@ -63,7 +63,7 @@ class MemberCreate(RequestBody):
     role: Role = Role.AGENT
     team: Team = ""
     sees: Visibility = Visibility.ALL
-    preset: Preset | None = None
+    preset: MemberPreset | None = None
     rights: OwnRights = None
 
 
@@ -72,7 +72,7 @@ class MemberUpdate(RequestBody):
     role: Role | None = None
     team: Team | None = None
     sees: Visibility | None = None
-    preset: Preset | None = Field(default=None, description="`null` removes the preset.")
+    preset: MemberPreset | None = Field(default=None, description="`null` removes the preset.")
     rights: OwnRights = None
     available: bool | None = None
     active: bool | None = Field(default=None, description="An inactive member cannot sign in.")
@@ -114,7 +114,7 @@ class InvitationCreate(RequestBody):
     role: Role = Role.AGENT
     team: Team = ""
     sees: Visibility = Visibility.ALL
-    preset: Preset | None = None
+    preset: MemberPreset | None = None
     rights: OwnRights = None
 
 
