@@ -6,9 +6,9 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.application.services.reports.report_service import Reports
 from shared.kernel.clock import utc_now
-from tests.integration.gateway.reports.test_profit import shirts as shirts
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
+from tests.support.gateway.shirt_shop import shirts as shirts
 
 
 def lines(page, name):
