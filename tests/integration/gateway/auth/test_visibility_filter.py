@@ -26,6 +26,7 @@ UNFILTERED = (
     # Facts about the shop, a customer or an order, which every agent may read.
     "SELECT count(DISTINCT knowledge_questions.topic)",
     "AS test_order",
+    "AS vouchers, EXISTS",  # the features that the shop uses
     "SELECT bool_and(channels.kind",
     "AS chat FROM customers",
     "SELECT bool_and(via.is_test)",  # whether a customer is a test customer

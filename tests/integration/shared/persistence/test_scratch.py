@@ -14,7 +14,7 @@ RENAME = "UPDATE tenants SET name = 'Coba' RETURNING name"
 HIDDEN = """
     ai_test_results ai_tests alert_preferences broadcast_recipients broadcasts channels
     conversation_labels conversations customer_aliases customers domain_events drafts expenses
-    follow_ups knowledge_questions labels ledger_entries llm_usage login_sessions lost_sales
+    follow_ups knowledge_questions labels ledger_entries llm_usage lost_sales
     memberships messages notes order_lines order_numbers orders participants password_links
     payment_accounts payment_events payment_proofs payments price_list_customers
     push_subscriptions queue_messages reply_corrections returns sale_entries sandbox_payments

@@ -6,6 +6,7 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response
 from pydantic import Field
 
+from commerce_agent.application.queries.order_queries import OrderOverviews
 from commerce_agent.application.queries.packing_queries import PackingGroup, PackingQueries
 from commerce_agent.application.services.delivery import DeliveryService
 from commerce_agent.application.services.shipments.packing import PackingService, StepOutcome
@@ -36,6 +37,7 @@ async def packing_page(
     view: CurrentView,
     packing_queries: Service[PackingQueries],
     shipping: Service[DeliveryService],
+    order_overviews: Service[OrderOverviews],
     group: PackingGroup = PackingGroup.READY,
     cursor: str | None = None,
 ) -> Response:
@@ -48,7 +50,7 @@ async def packing_page(
         counts=await packing_queries.count(view.tenant_id),
         shipments=await latest_shipments(view, [each.order.id for each in orders.data]),
         hold_of=packing_hold,
-        uses_preparing=await view.order_overviews.uses_preparing(view.tenant_id),
+        uses_preparing=await order_overviews.uses_preparing(view.tenant_id),
     )
 
 

@@ -14,7 +14,7 @@ from commerce_agent.application.queries.customer_queries import (
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.value_objects.customers.contact import MarketingConsent
 from commerce_agent.domain.value_objects.ids import CustomerId
-from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
+from gateway.crm.dependencies import AddedCaller, CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -159,18 +159,18 @@ async def update_customer(
     customer_id: CustomerId,
     body: CustomerUpdate,
     tenant: Writer,
-    caller: CurrentCaller,
     customers: Service[CustomerService],
     listed: Service[CustomerQueries],
     expected: common.ExpectedVersion,
     response: Response,
+    caller: AddedCaller = None,
 ) -> CustomerRow:
     """Update a customer's profile. The customer's chats move to a new `phone`.
 
     Returns 422 `bad_phone` for an invalid number, 409 `phone_taken` for another customer's, and 409
     `phone_required` if a number that chats use is removed.
     """
-    if body.blocked is not None:
+    if caller and body.blocked is not None:
         caller.require_of_member(Scope.CONVERSATIONS_WRITE)
     customer = await customers.update(
         tenant, customer_id, **body.changes(), expected_version=expected
@@ -222,17 +222,18 @@ async def merge_customers(
     customer_id: CustomerId,
     body: CustomerMerge,
     tenant: Writer,
-    caller: CurrentCaller,
     customers: Service[CustomerService],
     listed: Service[CustomerQueries],
     response: Response,
+    caller: AddedCaller = None,
 ) -> CustomerRow:
     """Merge another customer into this one.
 
     This customer remains and receives all of the other's data. Returns 422 `same_customer` if both
     ids are the same.
     """
-    caller.require_of_member(Scope.CONVERSATIONS_WRITE)
+    if caller:
+        caller.require_of_member(Scope.CONVERSATIONS_WRITE)
     customer = await customers.merge(tenant, customer_id, body.customer_id)
     common.set_etag(response, customer.version)
     return await listed.get(tenant, customer_id)
