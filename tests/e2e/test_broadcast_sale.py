@@ -40,6 +40,7 @@ async def test_a_reply_to_a_broadcast_fills_the_basket(stack, browser, tmp_path)
         await page.get_by_text("0 recipients").wait_for()
         await page.get_by_label("Paid orders, at least").fill("")
         await page.get_by_text("1 recipient", exact=True).wait_for()
+        await page.locator("summary", has_text="Speed").click()
         await page.get_by_label("quiet hours").uncheck()
         await page.get_by_role("button", name="Save and review").click()
         assert await page.locator(".message-preview img").count() == 1
