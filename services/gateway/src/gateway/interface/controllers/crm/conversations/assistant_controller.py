@@ -123,7 +123,7 @@ async def correct_reply(
 ) -> ReplyCorrection:
     """Say what a reply should have been. A staff message needs no `text`: it is the answer.
 
-    Also needs `conversations:read`. Correcting the same reply again revises what was saved.
+    Also needs the scope `conversations:read`. Correcting it again revises what was saved.
     """
     caller.require(Scope.CONVERSATIONS_READ)
     return await corrections.correct(

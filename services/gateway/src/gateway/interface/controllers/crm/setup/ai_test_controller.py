@@ -9,7 +9,7 @@ from pydantic import Field, StringConstraints
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.domain.entities.ai_test import AiTest, AiTestRun, Ending, Outcome, Verdict
 from gateway.application.services.llm.configs import LLMConfigs
-from gateway.crm.dependencies import PathTenant, Service
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import PageOf, RequestBody, ResponseBody, from_attributes
@@ -22,7 +22,7 @@ router = APIRouter(
 )
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
-_WRITES = [Depends(PathTenant(Scope.TENANT_WRITE))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 Text = Annotated[str, StringConstraints(pattern=r"\S", max_length=limits.MESSAGE)]
 Sku = Annotated[str, Field(max_length=limits.SKU)]
 Count = Annotated[int, Field(ge=0, le=10**12)]
@@ -86,11 +86,15 @@ async def list_ai_tests(tenant: Reader, tests: Service[AiTestService]) -> PageOf
     return PageOf(data=list(map(AiTestResponse.model_validate, await tests.sync_and_list(tenant))))
 
 
-@router.post("/tests", status_code=201, dependencies=_WRITES)
+@router.post("/tests", status_code=201)
 async def create_ai_test(
-    body: AiTestCreate, tenant: Reader, tests: Service[AiTestService]
+    body: AiTestCreate, tenant: Writer, caller: CurrentCaller, tests: Service[AiTestService]
 ) -> AiTestResponse:
-    """Add a test. Returns 422 `incomplete_ai_test` without a message or anything to expect."""
+    """Add a test. Returns 422 `incomplete_ai_test` without a message or anything to expect.
+
+    Also needs the scope `conversations:read`.
+    """
+    caller.require(Scope.CONVERSATIONS_READ)
     but = ("messages", "conversation_id", "expectation")
     expected = body.build(Ending, but=but, words=body.expectation or "")
     if body.conversation_id is None:
@@ -102,20 +106,25 @@ async def create_ai_test(
     return AiTestResponse.model_validate(test)
 
 
-@router.delete("/tests/{test_id}", status_code=204, dependencies=_WRITES)
-async def delete_ai_test(test_id: UUID, tenant: Reader, tests: Service[AiTestService]) -> None:
+@router.delete("/tests/{test_id}", status_code=204)
+async def delete_ai_test(test_id: UUID, tenant: Writer, tests: Service[AiTestService]) -> None:
     """Delete a test and its results."""
     await tests.remove(tenant, test_id)
 
 
-@router.post("/test-runs", status_code=202, dependencies=_WRITES)
+@router.post("/test-runs", status_code=202)
 async def start_ai_test_run(
-    tenant: Reader,
+    tenant: Writer,
+    caller: CurrentCaller,
     tests: Service[AiTestService],
     models: Service[LLMConfigs],
     body: AiTestRunCreate | None = None,
 ) -> AiTestRunResponse:
-    """Run all tests in the background. `model` names one of the shop's LLM configurations."""
+    """Run all tests in the background. `model` names one of the shop's LLM configurations.
+
+    Also needs the scope `conversations:read`.
+    """
+    caller.require(Scope.CONVERSATIONS_READ)
     profile = body.model_dump(exclude_none=True) if body else {}
     if model := profile.pop("model", None):
         await models.get(tenant, model)
