@@ -6,14 +6,17 @@ from contextlib import asynccontextmanager
 import httpx2
 
 from gateway.main import serve
-from tests.support.gateway.app import settings_for
+from tests.support.gateway.app import MASTER_KEY, settings_for
 from tests.support.servers.ports import free_port
 
 
 @asynccontextmanager
-async def served(database, **settings):
+async def served(database, master_key=MASTER_KEY, **settings):
+    """Serve a shop. Forms need the ``master_key`` that it was made with."""
     port, stop = free_port(), asyncio.Event()
-    server = asyncio.create_task(serve(settings_for(database, http_port=port, **settings), stop))
+    usual = settings_for(database, http_port=port, **settings)
+    security = usual.security.model_copy(update={"master_key": master_key})
+    server = asyncio.create_task(serve(usual.model_copy(update={"security": security}), stop))
     url = f"http://127.0.0.1:{port}"
     async with httpx2.AsyncClient(transport=httpx2.AsyncHTTPTransport(retries=8)) as http:
         await http.get(f"{url}/health")

@@ -139,4 +139,4 @@ async def test_a_replacement_can_have_another_fee_than_its_quote(http, clothes, 
 
     assert await clothes.audit() == []
     page = await http.get(f"/console/orders/{order['id']}", headers=agent | INDONESIAN)
-    assert f"dilepas dari pesanan {order['number']}" in page.text
+    assert f"tidak jadi dipakai untuk pesanan {order['number']}" in page.text

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 import pytest
 from playwright.async_api import expect
 
+from tests.support import rows
 from tests.support.browser import looking, open_browser
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
@@ -44,7 +45,7 @@ async def test_a_size_exchange_goes_from_the_chat_to_the_replacements_delivery(
 
     async with (
         open_browser() as browser,
-        served(test_database, media_dir=tmp_path) as url,
+        served(test_database, rows.MASTER_KEY, media_dir=tmp_path) as url,
         looking(browser, f"{url}/console/login", viewport=PHONE) as (page, troubles),
     ):
         cookie = {"name": "session", "value": member["cookie"].partition("=")[2], "url": url}

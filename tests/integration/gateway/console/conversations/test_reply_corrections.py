@@ -335,7 +335,7 @@ async def test_an_owner_corrects_a_reply_in_three_taps_on_a_phone(cafe, test_dat
     await cafe.rest("POST", "/knowledge", OLD)
     chat = (await cafe.turn("boleh bawa hewan peliharaan?", "Maaf, tidak bisa.")).split("/")[0]
     name, _, value = (await cafe.member())["cookie"].partition("=")
-    async with served(test_database) as url, open_browser() as browser:
+    async with served(test_database, rows.MASTER_KEY) as url, open_browser() as browser:
         context = await browser.new_context(viewport=PHONE, locale="en")
         await context.add_cookies([{"name": name, "value": value, "url": url}])
         page = await context.new_page()
