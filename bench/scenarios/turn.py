@@ -30,7 +30,7 @@ from bench.stages import Stages
 from commerce_agent.application.services.turns.context_loader import TurnContextLoader
 from commerce_agent.application.services.turns.journal import TurnJournal
 from commerce_agent.application.services.turns.runner import TurnRun
-from commerce_agent.infrastructure.llm import crm_langgraph_runner
+from commerce_agent.infrastructure.llm import chat_model
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.llm.draft_check import DraftCheck
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
@@ -56,7 +56,7 @@ STAGES = (
     (QueueRows, "claim_due", "claim"),
     (TurnContextLoader, "take", "load"),
     (SqlLLMSettingsSource, "of", "load"),
-    (crm_langgraph_runner, "build_messages", "prompt"),
+    (chat_model, "build_messages", "prompt"),
     (CRMLangGraphRunner, "run", "graph"),
     (ModelCaller, "call_recorded", "model"),
     (ToolCalls, "_run", "tools"),

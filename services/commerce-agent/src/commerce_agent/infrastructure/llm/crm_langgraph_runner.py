@@ -5,7 +5,7 @@ node is chosen from it, so a resumed turn enters the graph where the last worker
 """
 
 import time
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
@@ -42,6 +42,7 @@ from commerce_agent.domain.services.text.blocks import insert_blocks, strip_plac
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED
 from commerce_agent.infrastructure.llm import journal_view as view
+from commerce_agent.infrastructure.llm.chat_model import ChatModel, NoCompletion
 from commerce_agent.infrastructure.llm.checking_model import CheckingModel
 from commerce_agent.infrastructure.llm.code_steps import (
     CONFIRM_STEP,
@@ -55,45 +56,24 @@ from commerce_agent.infrastructure.llm.code_steps import (
     safety_step,
     staff_step,
 )
-from commerce_agent.infrastructure.llm.conversation_messages import build_messages
 from commerce_agent.infrastructure.llm.draft_check import NO_VERDICT, DraftCheck, is_bare_refusal
-from commerce_agent.infrastructure.llm.input_images import InputImages
-from commerce_agent.infrastructure.llm.model_results import agent_error, response_step, with_usage
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY
 from commerce_agent.infrastructure.llm.tools.payment_tools import PAY
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
-from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
-from llm_worker.domain.services.llm_selector import NoModelFits, estimated_tokens
-from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
-from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
-from llm_worker.infrastructure.llm.response_validator import InvalidResponse
-from shared.kernel.errors import DomainError
+from llm_worker.infrastructure.llm.model_call import ModelCaller
 from shared.media.folder import MediaStore
-from shared.media.shop import ShopMedia
 
 MAX_MODEL_CALLS = 8
 MAX_TOOL_CALLS = 30
-MAX_FULL_HISTORY_MESSAGES = 12
-"""Earlier messages that the model sees in full; a third as many if its context overflows.
-
-Older ones are summarised, because orders, prices and states come from tools.
-"""
 
 _PARTING_CHECK_TIME = timedelta(seconds=15)
 """The longest that checking the model's words may delay a hand-over."""
 
 Monotonic = Callable[[], float]
-
-
-class _NoCompletion(Exception):
-    """The model gave no usable completion. ``fault`` selects the fallback reply."""
-
-    def __init__(self, fault: FallbackReason) -> None:
-        self.fault = fault
 
 
 class CRMLangGraphRunner:
@@ -183,12 +163,11 @@ class _AgentRun:
         monotonic: Monotonic,
         media: MediaStore | None,
     ) -> None:
-        self._images = InputImages(None if media is None else ShopMedia(media, turn.tenant_id))
-        self._turn, self._journal, self._llm_settings = turn, journal, llm
-        self._caller = caller
+        self._turn, self._journal = turn, journal
         self._monotonic = monotonic
         self._started_at = monotonic()
         self._language = _language(turn, journal)
+        self._model = ChatModel(turn, journal, llm, caller, media, self._language, self._time_left)
         checker = CheckingModel(turn, journal, llm, caller)
         consent = partial(checker.consent, left=self._time_left)
         self._is_checked = checker.is_on()
@@ -213,9 +192,11 @@ class _AgentRun:
     async def call_model(self) -> Draft | None:
         """Call the model and journal its completion. Return a fallback draft if there is none."""
         try:
-            await self._journal.record_response(await self._complete())
-        except _NoCompletion as error:
+            step = await self._model.complete(self._overview.result, self._calls.schemas)
+        except NoCompletion as error:
             return self._fallback_draft(error.fault)
+        left = max(MAX_TOOL_CALLS - view.tool_calls(self._journal.steps), 1)
+        await self._journal.record_response(replace(step, tool_calls=step.tool_calls[:left]))
         return None
 
     async def run_tools(self) -> None:
@@ -368,70 +349,6 @@ class _AgentRun:
                 return strip_placeholder(text, block)
         return text
 
-    async def _complete(self) -> ModelResponseStep:
-        attempts: list[Attempt] = []
-        try:
-            reply = await self._call_with_retry(attempts)
-        except InvalidResponse as error:  # the caller has tried twice
-            raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts) from error
-        except ModelRefused as error:
-            raise await self._record_empty_completion(FallbackReason.REFUSED, attempts) from error
-        except (ContextTooLong, NoModelFits) as error:  # waiting makes nothing shorter
-            raise _NoCompletion(FallbackReason.CAPS) from error
-        except DomainError as error:
-            raise agent_error(error) from error
-        if reply.answer.is_empty:
-            raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts)
-        step = response_step(reply, attempts)
-        left = MAX_TOOL_CALLS - view.tool_calls(self._journal.steps)
-        return replace(step, tool_calls=step.tool_calls[: max(left, 1)])
-
-    async def _record_empty_completion(
-        self, fault: FallbackReason, attempts: Sequence[Attempt]
-    ) -> _NoCompletion:
-        """Journal an empty or refused completion as a step without text, since it is billed."""
-        if any(attempt.tokens_in for attempt in attempts):
-            last = attempts[-1]
-            empty_step = ModelResponseStep(
-                text="",
-                model=last.model,
-                config_name=last.config_name,
-                milliseconds=sum(attempt.milliseconds for attempt in attempts),
-            )
-            await self._journal.record_response(with_usage(attempts, empty_step))
-        return _NoCompletion(fault)
-
-    async def _call_with_retry(self, attempts: list[Attempt]) -> ModelReply:
-        """Call the model, and retry once with less history after a refusal or an overflow."""
-        try:
-            return await self._call(MAX_FULL_HISTORY_MESSAGES, attempts)
-        except ModelRefused:
-            return await self._call(0, attempts)
-        except DomainError as error:
-            if not _was_too_long(error, attempts):
-                raise
-            return await self._call(MAX_FULL_HISTORY_MESSAGES // 3, attempts)
-
-    async def _call(self, history: int, attempts: list[Attempt]) -> ModelReply:
-        turn = self._turn
-        steps, overview = self._journal.steps, self._overview.result
-        build = partial(
-            build_messages, turn, steps, self._language, history=history, overview=overview
-        )
-        messages = build()
-        size = estimated_tokens(message.text for message in messages)
-        chain = self._llm_settings.chain(turn.llm_config_name, prompt_tokens=size)
-        sees = any(config.sees_images for config in chain)
-        if sees and (images := await self._images.load(turn.history, steps)):
-            messages = build(pictures=images)
-        return await self._caller.call_recorded(
-            chain,
-            messages,
-            tools=self._calls.schemas,
-            deadline=self._time_left(),
-            attempts=attempts,
-        )
-
     def _draft(self, text: str, blocks: tuple[Block, ...]) -> Draft:
         images, shows = view.images(self._journal.steps), view.shows(self._journal.steps)
         return Draft(
@@ -459,13 +376,6 @@ def _unchecked_draft(last: view.Exchange | None) -> ModelResponseStep | None:
         return last.spoken
     text = view.prepared_reply(last)
     return replace(last.spoken, text=text, tool_calls=()) if text else None
-
-
-def _was_too_long(error: DomainError, attempts: Iterable[Attempt]) -> bool:
-    """Check whether any model in the chain failed because the prompt was too long."""
-    return isinstance(error, NoModelFits) or any(
-        attempt.outcome == ContextTooLong.code for attempt in attempts
-    )
 
 
 def _language(turn: Turn, journal: Journal) -> str:

@@ -1,0 +1,133 @@
+"""Asks the shop's chat model for the next completion of a turn."""
+
+from collections.abc import Awaitable, Callable, Iterable, Sequence
+from datetime import timedelta
+from functools import partial
+from typing import Any
+
+from commerce_agent.application.ports.turns.shop_agent import (
+    Journal,
+    ModelResponseStep,
+    Turn,
+)
+from commerce_agent.domain.services.reply_check.fallback_replies import (
+    FallbackReason,
+)
+from commerce_agent.infrastructure.llm.conversation_messages import build_messages
+from commerce_agent.infrastructure.llm.input_images import InputImages
+from commerce_agent.infrastructure.llm.model_results import agent_error, response_step, with_usage
+from llm_worker.application.dto.processing_dto import Attempt
+from llm_worker.application.ports.llm_settings import TenantLLMSettings
+from llm_worker.domain.services.llm_selector import NoModelFits, estimated_tokens
+from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
+from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
+from llm_worker.infrastructure.llm.response_validator import InvalidResponse
+from shared.kernel.errors import DomainError
+from shared.media.folder import MediaStore
+from shared.media.shop import ShopMedia
+
+MAX_FULL_HISTORY_MESSAGES = 12
+"""Earlier messages that the model sees in full; a third as many if its context overflows.
+
+Older ones are summarised, because orders, prices and states come from tools.
+"""
+
+
+class NoCompletion(Exception):
+    """The model gave no usable completion. ``fault`` selects the fallback reply."""
+
+    def __init__(self, fault: FallbackReason) -> None:
+        self.fault = fault
+
+
+class ChatModel:
+    """The chat model of one turn, with its fallbacks."""
+
+    def __init__(
+        self,
+        turn: Turn,
+        journal: Journal,
+        llm: TenantLLMSettings,
+        caller: ModelCaller,
+        media: MediaStore | None,
+        language: str,
+        time_left: Callable[[], timedelta],
+    ) -> None:
+        self._turn, self._journal, self._llm, self._caller = turn, journal, llm, caller
+        self._images = InputImages(None if media is None else ShopMedia(media, turn.tenant_id))
+        self._language, self._time_left = language, time_left
+
+    async def complete(self, overview: str, tools: list[dict[str, Any]]) -> ModelResponseStep:
+        """Return the next completion as a step, which the caller journals.
+
+        Raises:
+            NoCompletion: the completion is empty or refused, or the prompt fits no model.
+            AgentUnavailable: no model is available, or the tenant's model is misconfigured.
+        """
+        attempts: list[Attempt] = []
+        try:
+            reply = await _with_retry(partial(self._call, overview, tools, attempts), attempts)
+        except InvalidResponse as error:  # the caller has tried twice
+            raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts) from error
+        except ModelRefused as error:
+            raise await self._record_empty_completion(FallbackReason.REFUSED, attempts) from error
+        except (ContextTooLong, NoModelFits) as error:  # waiting makes nothing shorter
+            raise NoCompletion(FallbackReason.CAPS) from error
+        except DomainError as error:
+            raise agent_error(error) from error
+        if reply.answer.is_empty:
+            raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts)
+        return response_step(reply, attempts)
+
+    async def _record_empty_completion(
+        self, fault: FallbackReason, attempts: Sequence[Attempt]
+    ) -> NoCompletion:
+        """Journal an empty or refused completion as a step without text, since it is billed."""
+        if any(attempt.tokens_in for attempt in attempts):
+            last = attempts[-1]
+            empty_step = ModelResponseStep(
+                text="",
+                model=last.model,
+                config_name=last.config_name,
+                milliseconds=sum(attempt.milliseconds for attempt in attempts),
+            )
+            await self._journal.record_response(with_usage(attempts, empty_step))
+        return NoCompletion(fault)
+
+    async def _call(
+        self, overview: str, tools: list[dict[str, Any]], attempts: list[Attempt], history: int
+    ) -> ModelReply:
+        turn, steps = self._turn, self._journal.steps
+        build = partial(
+            build_messages, turn, steps, self._language, history=history, overview=overview
+        )
+        messages = build()
+        size = estimated_tokens(message.text for message in messages)
+        chain = self._llm.chain(turn.llm_config_name, prompt_tokens=size)
+        sees = any(config.sees_images for config in chain)
+        if sees and (images := await self._images.load(turn.history, steps)):
+            messages = build(pictures=images)
+        return await self._caller.call_recorded(
+            chain, messages, tools=tools, deadline=self._time_left(), attempts=attempts
+        )
+
+
+async def _with_retry(
+    call: Callable[[int], Awaitable[ModelReply]], attempts: Sequence[Attempt]
+) -> ModelReply:
+    """Call the model, and retry once with less history after a refusal or an overflow."""
+    try:
+        return await call(MAX_FULL_HISTORY_MESSAGES)
+    except ModelRefused:
+        return await call(0)
+    except DomainError as error:
+        if not _was_too_long(error, attempts):
+            raise
+        return await call(MAX_FULL_HISTORY_MESSAGES // 3)
+
+
+def _was_too_long(error: DomainError, attempts: Iterable[Attempt]) -> bool:
+    """Check whether any model in the chain failed because the prompt was too long."""
+    return isinstance(error, NoModelFits) or any(
+        attempt.outcome == ContextTooLong.code for attempt in attempts
+    )
