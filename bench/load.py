@@ -49,12 +49,10 @@ class Measured:
         return percentile(sorted(self.latencies), share) * 1000
 
 
-def request_bytes(
-    path: str, body: bytes, headers: Sequence[tuple[str, str]] = (), *, method: str = "POST"
-) -> bytes:
+def request_bytes(path: str, body: bytes, headers: Sequence[tuple[str, str]] = ()) -> bytes:
     """A whole HTTP/1.1 request with keep-alive."""
     lines = [
-        f"{method} {path} HTTP/1.1",
+        f"POST {path} HTTP/1.1",
         "Host: bench",
         "Content-Type: application/json",
         f"Content-Length: {len(body)}",
@@ -69,8 +67,6 @@ class _Connection(asyncio.Protocol):
     def __init__(self) -> None:
         self._buffer = bytearray()
         self._answer: asyncio.Future[int] | None = None
-        self.body = b""
-        """Of the last answer."""
         self.closed = False
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
@@ -85,7 +81,6 @@ class _Connection(asyncio.Protocol):
         head = bytes(self._buffer[:end]).lower()
         if len(self._buffer) < end + 4 + _content_length(head):
             return
-        self.body = bytes(self._buffer[end + 4 :])
         self._buffer.clear()
         answer, self._answer = self._answer, None
         if not answer.done():

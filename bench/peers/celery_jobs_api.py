@@ -10,11 +10,9 @@ from typing import Any
 
 import anyio.to_thread
 from celery.exceptions import TimeoutError as StillRunning
-from celery.result import AsyncResult
 from fastapi import FastAPI, Response
 from pydantic import BaseModel, Field
 
-from bench.peers.celery_jobs import app as celery
 from bench.peers.celery_jobs import as_told, run_job
 
 _THREADS = 200
@@ -43,8 +41,3 @@ def submit(client: str, body: JobCreate, response: Response, wait: float = 0) ->
         except StillRunning:
             response.status_code = 504
     return as_told(job)
-
-
-@app.get("/{client}/jobs/{job_id}")
-def look(job_id: str) -> dict[str, Any]:
-    return as_told(AsyncResult(job_id, app=celery))

@@ -1,9 +1,9 @@
 """``python -m bench.peers.model_calls URL CALLS ROUNDS``: the CPU cost of a model call.
 
 Prints a line of JSON with CPU milliseconds per call, one value per round, for each variant.
-``invoke`` and ``ainvoke`` use the bare client. ``same_call`` is the coroutine that our code finally
-awaits, on the same model object. ``ours`` is that call as jobs make it, through factory, retries,
-budget, circuit breaker, timeout and validation.
+``invoke`` uses the bare client. ``same_call`` is the coroutine that our code finally awaits, on the
+same model object. ``ours`` is that call as jobs make it, through factory, retries, budget, circuit
+breaker, timeout and validation.
 
 A round runs one block of each variant. Calls are concurrent, except for single-threaded ``invoke``.
 """
@@ -42,7 +42,6 @@ async def main(url: str, calls: int, rounds: int) -> dict[str, list[float]]:
         prepared = models.factory.prepare(config)
         nothing = ToolSet(())
         ways: dict[str, Call] = {
-            "ainvoke": lambda: bare.ainvoke(_MESSAGES),
             "same_call": lambda: prepared.ask(_MESSAGES, nothing),
             "ours": lambda: models.caller.call_recorded(
                 [config], _MESSAGES, deadline=_DEADLINE, chat=False

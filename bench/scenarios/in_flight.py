@@ -228,7 +228,6 @@ async def _judge(db: TestDatabase, load: Load) -> tuple[list[float], float]:
 class Stubs:
     """Servers that cost next to nothing."""
 
-    pid: int
     model_url: str
     waha_url: str
     client: httpx2.AsyncClient
@@ -259,7 +258,6 @@ async def model_and_waha(delay: float) -> AsyncIterator[Stubs]:
     try:
         async with httpx2.AsyncClient(trust_env=False, timeout=30) as client:
             yield Stubs(
-                pid=process.pid,
                 model_url=f"http://127.0.0.1:{model.decode()}/v1",
                 waha_url=f"http://127.0.0.1:{waha.decode()}",
                 client=client,

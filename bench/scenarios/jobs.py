@@ -1,17 +1,6 @@
-"""LLM jobs: from ``POST`` to the result, compared with FastAPI and Celery.
+"""LLM jobs from ``POST`` to the result, beside their floor and FastAPI with Celery.
 
-A hundred clients each send a job with ``?wait=30``, then the next when the result arrives. Both
-sides support that request and use the same model client, so no polling interval skews the result.
-``celery_stock`` is the peer with an unmodified ChatOpenAI, and ``celery_polled`` is that peer with
-clients that poll every 50 ms. ``floor`` is `bench.peers.least_jobs`. Each job makes one call to a
-stub model in a separate process, which responds at once or after 200 ms. Latencies exclude that
-delay.
-
-CPU covers every process that handles a job: gateway, worker, database, broker and cache for us;
-uvicorn, Celery's worker, broker and Redis for the peer. The load generator and the stub are
-excluded, and the bare model client's cost is subtracted (the async call that we await, or
-single-threaded ``invoke`` for the stock client). Memory is the proportional set size after the
-load.
+``bench/README.md`` has the method.
 """
 
 import asyncio
@@ -23,7 +12,6 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass, replace
-from functools import partial
 from pathlib import Path
 from statistics import median
 
@@ -31,13 +19,13 @@ import httpx2
 
 from bench.audit import audited
 from bench.load import Connections, Measured, request_bytes
-from bench.machine import CpuMeter, descendants, resident_mib
+from bench.machine import CpuMeter
 from bench.peers.bare_model import MAX_TOKENS, MODEL
 from bench.peers.stubs import ANSWER
 from bench.platform import Platform, Process, python_path, serve_peer
 from bench.report import Row, ratios, row
 from bench.runner import Options, in_turn
-from bench.scenarios.in_flight import Stubs, model_and_waha
+from bench.scenarios.in_flight import model_and_waha
 from shared.kernel.ids import new_id
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.rabbitmq import RabbitForTests
@@ -47,10 +35,9 @@ CLIENTS = 100
 SECONDS = 8.0
 """Of each run; every round has one of each engine and model."""
 CONNECTIONS = 20
-"""To the database, of each of our processes: with the few that are the default, many of a hundred
-that ask at once would wait for one longer than the gateway lets anyone wait, and be refused."""
+"""The pool size of our processes. With the default, many of the clients would get 503."""
 AGAIN_SECONDS = 0.1
-"""When who was refused for the moment asks again; a job's time counts from the first try."""
+"""The pause after a 503. A job's time counts from the first try."""
 MODELS = {"llm_0ms": 0.0, "llm_200ms": 0.2}
 """Name of a configuration, and seconds that its model takes."""
 CALLS = 500
@@ -59,7 +46,6 @@ BLOCKS = 2
 """Of each round."""
 _PROMPT = "Apa bedanya kopi arabika dan robusta? Jawab dalam dua kalimat untuk pemula."
 _WAIT = 30
-_POLL_SECONDS = 0.05
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,16 +62,10 @@ class Engine:
     stores: Sequence[int]
     database: TestDatabase | None = None
     """Ours keep their jobs there."""
-    is_polled: bool = False
-    """Clients ask for the result again and again, instead of waiting for it."""
 
     def request(self, config_name: str) -> bytes:
         body = json.dumps(_job(config_name)).encode()
-        return request_bytes(self.path if self.is_polled else self._path, body, self.headers)
-
-    def look(self, job_id: str) -> bytes:
-        """The request for how a job stands."""
-        return request_bytes(f"{self.path}/{job_id}", b"", self.headers, method="GET")
+        return request_bytes(self._path, body, self.headers)
 
     @property
     def _path(self) -> str:
@@ -130,8 +110,6 @@ class Run:
     measured: Measured
     services: float
     stores: float
-    around: float
-    """Of the clients and the model's stub, which share the machine."""
     added_p50: float
     added_p99: float
     refused: float
@@ -155,11 +133,7 @@ class Jobs:
             }
             urls = {name: stub.model_url for name, stub in stubs.items()}
             engines = await entered.enter_async_context(_engines(options.folder, urls))
-            runs, calls = await _alternate(engines, stubs, options)
-            memory = {
-                name: (resident_mib(descendants(*each.pids)), _memory_of(each.stores))
-                for name, each in engines.items()
-            }
+            runs, calls = await _alternate(engines, urls["llm_0ms"], options)
             violations = [
                 await audited(f"jobs.{name}", each.database, drained=True)
                 for name, each in engines.items()
@@ -169,112 +143,22 @@ class Jobs:
         load = ", ".join(f"{each:.1f}" for each in os.getloadavg())
         options.notes[self.name] = f"{CLIENTS} clients; load average at the end {load}."
         return [
-            *_comparisons("jobs", "ours", runs, client, memory, goals=(4, 1 / 4)),
-            *_comparisons("jobs.rabbitmq", "ours_rabbitmq", runs, client, memory, goals=(3, 1 / 3)),
-            *_beside("jobs.floor", "floor", "celery", runs, client),
-            *_ceilings(runs, calls),
+            row("jobs.vs_floor_rate", _rate_ratios(runs, "floor"), goal=0.9),
+            row("jobs.vs_celery_rate", _rate_ratios(runs, "celery")),
             _without_result(runs),
             *violations,
             *_call_rows(calls),
-            *(each for name in engines for each in _figures(name, runs, client, memory)),
+            *(each for name in engines for each in _figures(name, runs, client[name])),
         ]
 
 
 # -- rows ------------------------------------------------------------------------------------------
 
-Memory = Mapping[str, tuple[float, float]]
 
-
-def _comparisons(
-    prefix: str,
-    ours: str,
-    runs: Runs,
-    client: Mapping[str, float],
-    memory: Memory,
-    *,
-    goals: tuple[float, float],
-) -> list[Row]:
-    both = partial(_over, ours, "celery", runs, client)
-    rate, cpu = goals
-    most = "services, database, broker and cache, without the bare client's"
-    return [
-        row(f"{prefix}.vs_celery_rate", both("llm_0ms", "rate"), goal=rate),
-        row(f"{prefix}.vs_celery_cpu", both("llm_0ms", "cpu"), goal=cpu, better="lower", note=most),
-        row(
-            f"{prefix}.vs_celery_added_p50",
-            both("llm_200ms", "added_p50"),
-            goal=1 / 6,
-            better="lower",
-            note="with a model of 200 ms",
-        ),
-        row(
-            f"{prefix}.vs_celery_services_cpu",
-            both("llm_0ms", "services"),
-            better="lower",
-            note="without the servers",
-        ),
-        *_beside(prefix, ours, "celery_stock", runs, client),
-        *_beside(prefix, ours, "celery_polled", runs, client),
-        row(f"{prefix}.vs_celery_rate_200ms", both("llm_200ms", "rate")),
-        row(f"{prefix}.vs_celery_added_p99", both("llm_200ms", "added_p99"), better="lower"),
-        row(
-            f"{prefix}.vs_celery_memory",
-            [memory[ours][0] / memory["celery"][0]],
-            better="lower",
-            note="services",
-        ),
-    ]
-
-
-def _beside(prefix: str, one: str, peer: str, runs: Runs, client: Mapping[str, float]) -> list[Row]:
-    """The three figures of the goals, for a pair that has none."""
-    at, both = f"{prefix}.vs_{peer}", partial(_over, one, peer, runs, client)
-    return [
-        row(f"{at}_rate", both("llm_0ms", "rate")),
-        row(f"{at}_cpu", both("llm_0ms", "cpu"), better="lower"),
-        row(f"{at}_added_p50", both("llm_200ms", "added_p50"), better="lower"),
-    ]
-
-
-def _over(
-    one: str, peer: str, runs: Runs, client: Mapping[str, float], model: str, figure: str
-) -> list[float]:
-    """A figure of one engine over its peer's, round by round."""
-    mine, theirs = (
-        [_own(run, figure, client[name]) for run in runs[name, model]] for name in (one, peer)
-    )
-    return ratios(mine, theirs)
-
-
-def _own(run: Run, figure: str, client: float) -> float:
-    """A figure of one run, CPU without the bare client's."""
-    return {
-        "rate": run.measured.rate,
-        "cpu": run.services + run.stores - client,
-        "services": run.services - client,
-        "added_p50": run.added_p50,
-        "added_p99": run.added_p99,
-    }[figure]
-
-
-def _ceilings(runs: Runs, calls: Mapping[str, Sequence[float]]) -> list[Row]:
-    """What nobody can pass: a worker of one process, were all but the client's call free; and this
-    machine, were our services and their servers free."""
-    celery = median(run.measured.rate for run in runs["celery", "llm_0ms"])
-    cores = os.cpu_count() or 1
-    return [
-        row(
-            "jobs.client_alone_vs_celery_rate",
-            [1000 / each / celery for each in calls["same_call"]],
-            note="calls of the bare client in a second of one core, over Celery's jobs in a second",
-        ),
-        row(
-            "jobs.machine_vs_celery_rate",
-            [cores * 1000 / run.around / celery for run in runs["ours", "llm_0ms"]],
-            note="jobs in a second for which all cores carry clients, stub and nothing of ours, "
-            "over Celery's",
-        ),
-    ]
+def _rate_ratios(runs: Runs, peer: str) -> list[float]:
+    """Return our rate over a peer's with an instant model, round by round."""
+    ours, theirs = ([run.measured.rate for run in runs[name, "llm_0ms"]] for name in ("ours", peer))
+    return ratios(ours, theirs)
 
 
 def _without_result(runs: Runs) -> Row:
@@ -285,7 +169,6 @@ def _without_result(runs: Runs) -> Row:
 
 def _call_rows(calls: Mapping[str, Sequence[float]]) -> list[Row]:
     beyond = [mine - same for mine, same in zip(calls["ours"], calls["same_call"], strict=True)]
-    bare = [mine - same for mine, same in zip(calls["ours"], calls["ainvoke"], strict=True)]
     return [
         row(
             "jobs.resilience_cpu_ms",
@@ -295,13 +178,6 @@ def _call_rows(calls: Mapping[str, Sequence[float]]) -> list[Row]:
             better="lower",
             note="ours less the same coroutine of the same model",
         ),
-        row(
-            "jobs.resilience_cpu_ms_beyond_ainvoke",
-            bare,
-            unit="ms",
-            better="lower",
-            note="ours less the client as anyone calls it",
-        ),
         *(
             row(f"jobs.call.{name}.cpu", each, unit="ms", better="lower")
             for name, each in calls.items()
@@ -309,25 +185,15 @@ def _call_rows(calls: Mapping[str, Sequence[float]]) -> list[Row]:
     ]
 
 
-def _figures(name: str, runs: Runs, client: Mapping[str, float], memory: Memory) -> list[Row]:
-    prefix = f"jobs.{name}"
-    services, stores = memory[name]
-    rows = [
-        row(
-            f"{prefix}.memory",
-            [services],
-            unit="MiB",
-            better="lower",
-            note=f"services; their servers {stores:,.0f}",
-        )
-    ]
+def _figures(name: str, runs: Runs, client: float) -> list[Row]:
+    rows = []
     for model in MODELS:
         each = runs[name, model]
-        at = f"{prefix}.{model}"
-        cpu = [_own(run, "cpu", client[name]) for run in each]
+        at = f"jobs.{name}.{model}"
+        cpu = [run.services + run.stores - client for run in each]
         parts = (
             f"services {median(run.services for run in each):.1f} + servers "
-            f"{median(run.stores for run in each):.1f} - client {client[name]:.1f}"
+            f"{median(run.stores for run in each):.1f} - client {client:.1f}"
         )
         rows += [
             row(f"{at}.rate", [run.measured.rate for run in each], unit="jobs/s"),
@@ -343,7 +209,7 @@ def _figures(name: str, runs: Runs, client: Mapping[str, float], memory: Memory)
 
 
 async def _alternate(
-    engines: Mapping[str, Engine], stubs: Mapping[str, Stubs], options: Options
+    engines: Mapping[str, Engine], model_url: str, options: Options
 ) -> tuple[Runs, Mapping[str, Sequence[float]]]:
     """Each in every round, first once for nothing: connections, caches and code get warm.
 
@@ -353,14 +219,14 @@ async def _alternate(
     runs: dict[tuple[str, str], list[Run]] = defaultdict(list)
     for engine in engines.values():
         for model in MODELS:
-            await _load(engine, model, stubs[model], options.seconds(3))
+            await _load(engine, model, options.seconds(3))
     for number in range(options.rounds):
-        for way, spent in (await _model_calls(stubs["llm_0ms"].model_url, options)).items():
+        for way, spent in (await _model_calls(model_url, options)).items():
             calls[way] += spent
         for model in MODELS:
             for name in in_turn(engines, number):
                 runs[name, model].append(
-                    await _load(engines[name], model, stubs[model], options.seconds(SECONDS))
+                    await _load(engines[name], model, options.seconds(SECONDS))
                 )
             rates = ", ".join(
                 f"{name} {runs[name, model][-1].measured.rate:,.0f}" for name in engines
@@ -369,12 +235,10 @@ async def _alternate(
     return runs, calls
 
 
-async def _load(engine: Engine, model: str, stub: Stubs, seconds: float) -> Run:
+async def _load(engine: Engine, model: str, seconds: float) -> Run:
     before = await engine.completed()
-    meter = CpuMeter(services=engine.pids, stores=engine.stores, stub=[stub.pid])
-    began = time.process_time()
+    meter = CpuMeter(services=engine.pids, stores=engine.stores)
     measured, refused = await _clients(engine, engine.request(model), seconds)
-    clients = time.process_time() - began
     used = meter.read()
     completed = await engine.completed() - before
     for process in engine.services:
@@ -387,7 +251,6 @@ async def _load(engine: Engine, model: str, stub: Stubs, seconds: float) -> Run:
         measured=measured,
         services=used["services"] / measured.accepted * 1000,
         stores=used["stores"] / measured.accepted * 1000,
-        around=(clients + used["stub"]) / measured.accepted * 1000,
         added_p50=measured.milliseconds(0.5) - delay,
         added_p99=measured.milliseconds(0.99) - delay,
         refused=refused / (refused + measured.count),
@@ -408,11 +271,6 @@ async def _clients(engine: Engine, request: bytes, seconds: float) -> tuple[Meas
             while (status := await connection.ask(request)) == 503:
                 refused += 1
                 await asyncio.sleep(AGAIN_SECONDS)
-            if engine.is_polled:
-                look = engine.look(json.loads(connection.body)["job_id"])
-                while b'"SUCCESS"' not in connection.body:
-                    await asyncio.sleep(_POLL_SECONDS)
-                    status = await connection.ask(look)
             measured.latencies.append(time.perf_counter() - asked)
             measured.statuses[status] = measured.statuses.get(status, 0) + 1
         connection.transport.close()
@@ -436,10 +294,6 @@ async def _model_calls(url: str, options: Options) -> Mapping[str, Sequence[floa
     return calls
 
 
-def _memory_of(pids: Sequence[int]) -> float:
-    return resident_mib(descendants(*pids))
-
-
 # -- engines ---------------------------------------------------------------------------------------
 
 
@@ -456,8 +310,7 @@ async def _engines(folder: Path, urls: Mapping[str, str]) -> AsyncIterator[Mappi
         prompt = await engines[0].system_prompt()
         celery = await _celery(entered, folder, urls, broker, prompt)
         stock = replace(celery, name="celery_stock", path="/stock/jobs", client="invoke")
-        engines += [celery, stock, replace(stock, name="celery_polled", is_polled=True)]
-        engines.append(await _floor(entered, folder, urls, prompt))
+        engines += [celery, stock, await _floor(entered, folder, urls, prompt)]
         for engine in engines:
             await engine.check()
         yield {engine.name: engine for engine in engines}
