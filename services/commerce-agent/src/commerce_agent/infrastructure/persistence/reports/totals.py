@@ -242,10 +242,12 @@ class SqlReportTotals(SqlQueries):
             or_(order.created_at <= lost.at + COMEBACK_TIME, order.replaces.is_not(None)),
             or_(order.status.not_in(ENDED_UNPAID_STATUSES), has_money),
         )
-        was_ai_only = exists(
-            select(report_facts)
+        # not EXISTS, which the planner answers by reading all of the shop's facts
+        was_ai_only = (
+            select(report_facts.c.figures.contains([[Metric.OUTCOMES, "ai"]]))
             .filter_by(tenant_id=shop.id, subject_id=lost.conversation_id, day=day)
-            .where(report_facts.c.figures.contains([[Metric.OUTCOMES, "ai"]]))
+            .scalar_subquery()
+            .is_(True)
         )
         query = (
             select(lost.conversation_id, day, lost.reason, lost.item, lost.basket, was_ai_only)
