@@ -84,7 +84,10 @@ class RestUnpaid(IllegalOrderTransition):
     """``data['due']`` is the rest, in minor units."""
 
     code = "rest_unpaid"
-    message = "A part of this order is still due. Record it, or choose to collect it later."
+    message = (
+        "A part of this order is still due."
+        " The owner or an admin can record it, or collect it later."
+    )
 
 
 class NoRequestWaiting(Conflict):

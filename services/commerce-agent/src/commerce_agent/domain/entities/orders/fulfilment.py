@@ -77,7 +77,8 @@ class Fulfilment(Settlement):
                 raise RestUnpaid(due=self.amount_due.amount)
         elif self.lacks_deposit and target is not FulfilmentStatus.RETURNED:
             raise RestUnpaid(
-                "The deposit has not come. Record it, or choose to collect it later.",
+                "The deposit has not come."
+                " The owner or an admin can record it, or collect it later.",
                 due=self.missing_deposit.amount,
             )
 
