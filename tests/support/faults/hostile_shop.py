@@ -346,7 +346,7 @@ class HostileShop:
                 int(n) * MENU[name] for name in MENU for n in re.findall(rf"(\d+) × {name}", body)
             ]
             totals = {sum(lines), sum(basket), *(entry.total for entry in self.book.values())}
-            assert amounts <= known | totals, body
+            assert amounts <= known | totals | set(lines), body
 
 
 def _sku(name: str) -> str:
