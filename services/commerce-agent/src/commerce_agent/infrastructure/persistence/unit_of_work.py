@@ -285,7 +285,12 @@ class SqlUnitOfWork:
         await self.tx.commit()
 
     async def commit_step(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
-        return await commit_step(self.tx.database, self.tx.tenant_id, turn_id, entry, lease)
+        if type(self) is SqlUnitOfWork:  # a subclass may have its own store or commit
+            return await commit_step(self.tx.database, self.tx.tenant_id, turn_id, entry, lease)
+        async with self:
+            if is_stored := await self.turns.append_step(turn_id, entry, lease):
+                await self.commit()
+        return is_stored
 
     async def _journal(self, effect: EffectKey, done: ToolResultStep) -> None:
         entry = JournalEntry(step=effect.step, call=effect.call, body=done)
