@@ -36,8 +36,9 @@ SETTINGS = {
     "MASTER_KEY": rows.MASTER_KEY.get_secret_value(),
     "OUTBOUND_ALLOW_HOSTS": "127.0.0.1",
     "MESSAGE_BUFFER_INITIAL_DELAY": str(QUIET_SECONDS),
+    "SEND_PACE_SECONDS": "0",
+    "TYPING_SECONDS_PER_CHARACTER": "0",
 }
-NO_PACE = {"SEND_PACE_SECONDS": "0", "TYPING_SECONDS_PER_CHARACTER": "0"}
 
 
 @dataclass(frozen=True, kw_only=True)

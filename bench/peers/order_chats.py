@@ -14,18 +14,14 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from itertools import pairwise
 from pathlib import Path
 from random import Random
-from time import process_time
 from typing import Any, ClassVar
-from unittest.mock import patch
 
 import httpx2
 from langchain_core.messages import convert_to_messages, convert_to_openai_messages
 
 from ai_platform.scenarios.models import model_at
-from ai_platform.scenarios.play import PlayResult, ScenarioPlayer
 from ai_platform.scenarios.run import open_scratch_environment, run_scenario
 from ai_platform.scenarios.scenario import LoadedScenario, read_folder
-from bench.machine import cpu_seconds
 from llm_worker.infrastructure.llm.offline_model import OfflineChatModel
 from shared.config.settings import ObservabilitySettings
 from shared.observability import logging
@@ -33,7 +29,6 @@ from shared.observability import logging
 _CHARACTERS_PER_TOKEN = 4
 _APPROVAL = json.dumps({"unsupported": [], "consent": "yes"})
 """The answer to both kinds of checking request."""
-_BACKENDS = "SELECT pid FROM pg_stat_activity WHERE datname = current_database()"
 
 
 class _Model(BaseHTTPRequestHandler):
@@ -83,32 +78,20 @@ class _Model(BaseHTTPRequestHandler):
 
 async def _costs(chats: list[LoadedScenario], url: str) -> dict[str, dict[str, float]]:
     """Return the costs of each chat that passes, by its label."""
-    found, model, play = {}, model_at(url, "demo"), ScenarioPlayer.run
+    found, model = {}, model_at(url, "demo")
     async with open_scratch_environment() as stage:
-        cpu: list[float] = []
-
-        async def measured(player: ScenarioPlayer) -> PlayResult:
-            """Leave out the CPU time that creating the shop takes."""
-            backends = [each["pid"] for each in await stage.owner.fetch(_BACKENDS)]
-            before = cpu_seconds(backends) + process_time()
-            played = await play(player)
-            cpu.append(process_time() + cpu_seconds(backends) - before)
-            return played
-
-        with patch.object(ScenarioPlayer, "run", measured):
-            for number, chat in enumerate([chats[0], *chats]):  # the first run imports the SDK
-                slug = f"bench-{number}"
-                result = await run_scenario(stage, chat, config=model.name, slug=slug, model=model)
-                uncached = (await asyncio.to_thread(httpx2.get, url, trust_env=False)).json()
-                if number and result.passed:
-                    found[chat.label] = {
-                        "orders": result.usage.orders,
-                        "prompt_tokens": result.usage.tokens_in,
-                        "uncached_tokens": uncached,
-                        "model_calls": result.usage.calls,
-                        "messages": sum(line.who == "shop" for line in result.lines),
-                        "cpu": cpu[-1] * 1000,
-                    }
+        for number, chat in enumerate(chats):
+            slug = f"bench-{number}"
+            result = await run_scenario(stage, chat, config=model.name, slug=slug, model=model)
+            uncached = (await asyncio.to_thread(httpx2.get, url, trust_env=False)).json()
+            if result.passed:
+                found[chat.label] = {
+                    "orders": result.usage.orders,
+                    "prompt_tokens": result.usage.tokens_in,
+                    "uncached_tokens": uncached,
+                    "model_calls": result.usage.calls,
+                    "messages": sum(line.who == "shop" for line in result.lines),
+                }
     return found
 
 

@@ -2,7 +2,7 @@
 
 Each conversation is a new customer's three messages, 0.4 s apart, and one reply. Its wait runs from
 its last webhook until WAHA's ``sendText`` is called, minus the 2 s message buffer and the model's
-200 ms. Pacing and typing delays are 0 unless a row says otherwise.
+200 ms. Pacing and typing delays are 0.
 
 The capacity is the highest rate at which, for 15 seconds, 95 % of the conversations wait less than
 a second. The other parts run at half of it.
@@ -25,7 +25,6 @@ from bench.audit import audited
 from bench.chat_load import (
     BUBBLES,
     LLM_SECONDS,
-    NO_PACE,
     QUIET_SECONDS,
     SETTINGS,
     TENANTS,
@@ -38,7 +37,6 @@ from bench.scenarios.in_flight import model_and_waha
 from tests.support.servers.redis import RedisForTests
 
 CONVERSATIONS = 2000
-PACED_CONVERSATIONS = 300
 MANY_SHOPS = 1000
 BACKLOG = 20_000
 BACKLOG_BUBBLES = 10
@@ -53,9 +51,7 @@ RATE_PRECISION = 1.15
 class NewPlatform(Protocol):
     """Starts a platform with an empty database."""
 
-    def __call__(
-        self, *, shops: int = TENANTS, is_paced: bool = False
-    ) -> AbstractAsyncContextManager[Bench]: ...
+    def __call__(self, *, shops: int = TENANTS) -> AbstractAsyncContextManager[Bench]: ...
 
 
 class EndToEnd:
@@ -72,12 +68,9 @@ class EndToEnd:
                     await audited("end_to_end.capacity", bench.platform.database, drained=True),
                 ]
             rate = capacity / 2
-            options.say(f"{rate:.3g} conversations a second: unpaced, paced, and in many shops")
+            options.say(f"{rate:.3g} conversations a second, in few shops and in many")
             async with new_platform() as bench:
-                found += await conversations(bench, "end_to_end", size(CONVERSATIONS, scale), rate)
-            async with new_platform(is_paced=True) as bench:
-                count = size(PACED_CONVERSATIONS, scale)
-                found += await conversations(bench, "end_to_end.paced", count, rate)
+                found += await conversations(bench, size(CONVERSATIONS, scale), rate)
             async with new_platform(shops=size(MANY_SHOPS, scale)) as bench:
                 found += await _unit_costs(bench, size(MANY_SHOPS, scale), rate)
             options.say("backlog")
@@ -85,8 +78,7 @@ class EndToEnd:
                 found += await backlog(bench, size(BACKLOG, scale))
         options.notes[self.name] = (
             f"{rate:.3g} conversations begin each second, half of the capacity. Client, stubs, "
-            "database and services share the cores. The rows named paced have the default pace: "
-            "1 s between two messages of a number, and 0.03 s of typing per character."
+            "database and services share the cores."
         )
         return found
 
@@ -98,10 +90,8 @@ async def platforms(options: Options) -> AsyncIterator[NewPlatform]:
         redis = entered.enter_context(RedisForTests(private=True))
         stubs = await entered.enter_async_context(model_and_waha(LLM_SECONDS))
 
-        def new_platform(
-            *, shops: int = TENANTS, is_paced: bool = False
-        ) -> AbstractAsyncContextManager[Bench]:
-            settings = SETTINGS | {"REDIS_URL": redis.url} | ({} if is_paced else NO_PACE)
+        def new_platform(*, shops: int = TENANTS) -> AbstractAsyncContextManager[Bench]:
+            settings = SETTINGS | {"REDIS_URL": redis.url}
             return a_platform(options, settings, stubs, shops=shops)
 
         yield new_platform
@@ -147,18 +137,18 @@ async def _waits(bench: Bench, count: int, rate: float) -> tuple[list[float], bo
     return sorted(wait - QUIET_SECONDS - LLM_SECONDS for wait in waits), drained
 
 
-async def conversations(bench: Bench, name: str, count: int, rate: float) -> list[Row]:
+async def conversations(bench: Bench, count: int, rate: float) -> list[Row]:
     """Measure the wait and the CPU time of conversations that begin at a steady rate."""
     await bench.start_workers()
     cpu = bench.cpu_meter()
     waits, drained = await _waits(bench, count, rate)
     return [
-        _milliseconds(f"{name}.p50", percentile(waits, 0.5)),
-        _milliseconds(f"{name}.p95", percentile(waits, 0.95)),
-        row(f"{name}.answered", [len(waits) / count], goal=1.0, note="of all conversations"),
-        _milliseconds(f"{name}.cpu", sum(cpu.read().values()) / count, "per conversation"),
-        row(f"{name}.connections", [bench.most_connections], goal=50, better="lower"),
-        await audited(name, bench.platform.database, drained=drained),
+        _milliseconds("end_to_end.p50", percentile(waits, 0.5)),
+        _milliseconds("end_to_end.p95", percentile(waits, 0.95)),
+        row("end_to_end.answered", [len(waits) / count], goal=1.0, note="of all conversations"),
+        _milliseconds("end_to_end.cpu", sum(cpu.read().values()) / count, "per conversation"),
+        row("end_to_end.connections", [bench.most_connections], goal=50, better="lower"),
+        await audited("end_to_end", bench.platform.database, drained=drained),
     ]
 
 

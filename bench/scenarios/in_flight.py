@@ -71,7 +71,7 @@ class InFlight:
             quick = await entered.enter_async_context(model_and_waha(0))
             for http in (False, True):
                 options.say(f"memory of {load.turns} waiting turns, {_client(http)}")
-                found += await _memory(server, redis, load, quick, http=http)
+                found.append(await _memory(server, redis, load, quick, http=http))
             options.say(f"{load.turns} turns in flight for {load.delay:g} s")
             slow = await entered.enter_async_context(model_and_waha(load.delay))
             found += await _rate(server, redis, load, slow.model_url, postmaster)
@@ -95,40 +95,12 @@ def _client(http: bool) -> str:
 
 async def _memory(
     server: PostgresForTests, redis: RedisForTests, load: Load, stubs: "Stubs", *, http: bool
-) -> list[Row]:
-    resident, traced = [
-        await _kib_per_turn(server, redis, load, stubs, http=http, trace=trace)
-        for trace in (False, True)
-    ]
-    suffix = "_with_http" if http else ""
-    return [
-        row(
-            f"in_flight.memory{suffix}",
-            [resident],
-            unit="KiB",
-            goal=96 if http else 32,
-            better="lower",
-            note="resident, per turn",
-        ),
-        row(f"in_flight.traced{suffix}", [traced], unit="KiB", better="lower", note="by Python"),
-    ]
-
-
-async def _kib_per_turn(
-    server: PostgresForTests,
-    redis: RedisForTests,
-    load: Load,
-    stubs: "Stubs",
-    *,
-    http: bool,
-    trace: bool,
-) -> float:
-    """What the process holds beyond before, when every turn has reached the model and waits."""
+) -> Row:
+    """Measure the growth of the process per turn, while all turns wait for the model."""
     db = await server.database()
     shop = await a_shop(db, llm_url=stubs.model_url if http else None)
     settings = {
         "BENCH_MODEL": "http" if http else "waits",
-        "BENCH_TRACE": "1" if trace else "0",
         **dict.fromkeys(_LIMITS, str(TIMEOUT_SECONDS)),
     }
     async with a_worker(db, redis, load, settings) as worker:
@@ -147,9 +119,10 @@ async def _kib_per_turn(
             await open_conversations(db, shop, more, text=ASKED)
             await until(partial(all_wait, opened + more), seconds=TIMEOUT_SECONDS)
         during = await worker.tell("memory")
-        held = "traced_kib" if trace else "resident_kib"
     await stubs.go_on()
-    return (during[held] - before[held]) / load.turns
+    kib = (during["resident_kib"] - before["resident_kib"]) / load.turns
+    name, goal = ("memory_with_http", 96) if http else ("memory", 32)
+    return row(f"in_flight.{name}", [kib], unit="KiB", goal=goal, better="lower", note="per turn")
 
 
 # -- rate and delay --------------------------------------------------------------------------------

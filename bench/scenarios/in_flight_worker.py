@@ -1,10 +1,9 @@
 """``python -m bench.scenarios.in_flight_worker``: a commerce agent that reports its memory use.
 
 BENCH_MODEL is ``http`` (the shop's configured model) or ``waits`` (an in-process model that
-responds on command). BENCH_TRACE=1 traces allocations, which is slower. It reads commands from
-standard input and replies to each with a line of JSON: ``waiting`` gives the number of blocked
-model calls and ``memory`` the memory use. ``wait`` and ``answer`` block and release the model's
-calls, and also report memory.
+responds on command). It reads commands from standard input and replies to each with a line of JSON:
+``waiting`` gives the number of blocked model calls and ``memory`` the memory use. ``wait`` and
+``answer`` block and release the model's calls, and also report memory.
 """
 
 import asyncio
@@ -12,7 +11,6 @@ import gc
 import json
 import os
 import sys
-import tracemalloc
 from typing import Any
 
 import structlog
@@ -89,13 +87,8 @@ async def _obey(stop: asyncio.Event, model: WaitingModel) -> None:
 
 def _memory() -> dict[str, float]:
     gc.collect()
-    return {
-        "resident_kib": resident_kib(os.getpid()),
-        "traced_kib": tracemalloc.get_traced_memory()[0] / 1024,
-    }
+    return {"resident_kib": resident_kib(os.getpid())}
 
 
 if __name__ == "__main__":
-    if os.environ.get("BENCH_TRACE") == "1":
-        tracemalloc.start()
     run_tuned(main())

@@ -63,33 +63,20 @@ class Ingest:
 
     async def run(self, options: Options) -> list[Row]:
         rows = [*await _paced(options), *await _flooded(options)]
-        options.notes[self.name] = (
-            f"loader: {'wrk' if _has_wrk() else 'own, in Python, which takes a core itself'}. "
-            "What dominates: ours, PostgreSQL's two rows with seven index entries and the fsync of "
-            "each group, then the sockets and both hashes of the body; the usual design, FastAPI "
-            "and the ORM session; RabbitMQ, one publish and confirm per request. Ours is answered "
-            "past ASGI, which no peer is; 'ours_by_asgi' is the same gateway without that. 'floor' "
-            "is ASGI, a signature and one grouped row of two columns; 'inbox_alone' our two rows "
-            "and a signature without any HTTP server."
-        )
+        loader = "wrk" if _has_wrk() else "own, in Python, which takes a core itself"
+        options.notes[self.name] = f"loader: {loader}"
         return rows
 
 
 async def _flooded(options: Options) -> list[Row]:
-    """All servers at full load, and then ours at a pace again, amid what that has left to do."""
+    """Measure all servers at full load."""
     async with Platform(options.folder) as platform:
         async with AsyncExitStack() as entered:
             servers = await _servers(entered, options.folder, platform)
             runs = await _closed_loops(servers, options)
-        os.sync()  # the peers' gigabytes shall not be written in our time; our backlog stays
-        unaccounted = await _unaccounted(platform, runs)
-        after = await _at_pace(
-            servers["ours"], options.folder, rate=300, seconds=options.seconds(30)
-        )
         return [
             *_closed_rows(runs),
-            *_latencies("ingest.paced_300_after_flood", after),
-            unaccounted,
+            await _unaccounted(platform, runs),
             await audited("ingest", platform.database, drained=False),
         ]
 
@@ -120,7 +107,6 @@ async def _servers(entered: AsyncExitStack, folder: Path, platform: Platform) ->
 
     return {
         "bare_asgi": await peer("bare_asgi", most=45_000),
-        "floor": await peer_with_database("group_commit", most=25_000),
         "inbox_alone": await _inbox_alone(entered, folder, platform.webhook_secret),
         "ours": _ours(platform),
         "ours_by_asgi": await _ours_by_asgi(entered, folder / "by-asgi"),
@@ -233,24 +219,13 @@ def _closed_rows(runs: Runs) -> list[Row]:
                 goal=2.5,
                 better="lower",
             ),
-            row(
-                f"{prefix}.floor_cpu_vs_bare_asgi",
-                ratios(cpu["floor"], cpu["bare_asgi"]),
-                better="lower",
-            ),
             row(f"{prefix}.vs_inbox_alone", ratios(rate["ours"], rate["inbox_alone"])),
-            row(f"{prefix}.vs_floor", ratios(rate["ours"], rate["floor"])),
             row(f"{prefix}.vs_usual_design", ratios(rate["ours"], rate["usual_design"]), goal=12),
             row(
                 f"{prefix}.vs_rabbitmq_publish",
                 ratios(rate["ours"], rate["rabbitmq_publish"]),
                 goal=5,
             ),
-        ]
-        rows += [
-            row(f"{prefix}.{other}_vs_{peer}", ratios(rate[other], rate[peer]))
-            for other in ("floor", "inbox_alone", "ours_by_asgi")
-            for peer in ("bare_asgi", "usual_design", "rabbitmq_publish")
         ]
         for name, each in of.items():
             rows += _figures(f"{prefix}.{name}", each)
