@@ -88,8 +88,7 @@ async def test_a_period_reads_none_of_the_earlier_messages(books):
     values = {"tenant": books.shop.id, "zone": "UTC", "start": start, "end": start + timedelta(30)}
     explain = text(f"EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) {MESSAGES_BY_DAY.text}")
     engine = make_engine(books.db.url, pool_size=1, max_overflow=0)
-    async with Transaction(Database(engine), books.shop.id) as tx:
-        await tx.connection.execute(FORCE_REPLAN)
+    async with Transaction(Database(engine), books.shop.id, tuning=FORCE_REPLAN) as tx:
         [result] = await tx.connection.scalar(explain, values)
     await engine.dispose()
     assert result["Plan"]["Shared Hit Blocks"] + result["Plan"]["Shared Read Blocks"] < 20

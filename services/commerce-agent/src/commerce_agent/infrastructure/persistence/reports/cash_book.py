@@ -168,8 +168,7 @@ class SqlCashBookQueries(SqlQueries):
         values |= {"limit": paging.fetch_limit, "before": UUID(int=2**128 - 1)}
         if last := paging.after:
             values |= {"end": min(last["recorded_at"], values["end"]), "before": last["id"]}
-        async with Transaction(self._database, tenant_id) as tx:
-            await tx.connection.execute(FORCE_REPLAN)
+        async with Transaction(self._database, tenant_id, tuning=FORCE_REPLAN) as tx:
             rows = [
                 *(await tx.connection.execute(ENTRIES, values)).mappings(),
                 *(await tx.connection.execute(_EXPENSE_ENTRIES, values)).mappings(),
@@ -181,8 +180,7 @@ class SqlCashBookQueries(SqlQueries):
     async def sums(
         self, tenant_id: TenantId, period: Period, zone: str, which: CashBookFilter
     ) -> Sequence[CashSum]:
-        async with Transaction(self._database, tenant_id) as tx:
-            await tx.connection.execute(FORCE_REPLAN)
+        async with Transaction(self._database, tenant_id, tuning=FORCE_REPLAN) as tx:
             rows = await tx.connection.execute(SUMS, parameters(tenant_id, period, zone, which))
         return [CashSum(*row) for row in rows]
 

@@ -61,16 +61,15 @@ _QUEUE_OUTDATED = text(
         SELECT tenant_id, id FROM orders WHERE tenant_id = :tenant AND id = subject_id OFFSET 0) o
     """
 )
-# The lock lets one refresh run per shop. Plans are made for each batch, because a plan that was
-# cached while the shop was empty would scan all of it.
+# The lock lets one refresh run per shop.
 _LOCK: Final = "hashtextextended('reports ' || CAST(:tenant AS uuid), 0)"
 _AWAIT_LOCK = text(f"SELECT pg_advisory_xact_lock({_LOCK})")
-_SETTINGS: Final = """
-    set_config('jit', 'off', true), set_config('enable_seqscan', 'off', true),
-    set_config('plan_cache_mode', 'force_custom_plan', true)
-"""
-_BEGIN = text(f"SELECT pg_try_advisory_xact_lock({_LOCK}), {_SETTINGS}")
-FORCE_REPLAN: Final = text(f"SELECT {_SETTINGS}")
+_TRY_LOCK = text(f"SELECT pg_try_advisory_xact_lock({_LOCK})")
+FORCE_REPLAN: Final = (
+    "SET LOCAL jit = off; SET LOCAL enable_seqscan = off;"
+    " SET LOCAL plan_cache_mode = force_custom_plan"
+)
+"""Plans each statement again: a plan cached while the shop was empty would scan all of it."""
 _TAKE_CHANGES = text(
     """
     WITH taken AS (
@@ -186,7 +185,7 @@ class SqlReportTotals(SqlQueries):
     async def refresh(self, tenant_id: TenantId, *, seconds: float) -> bool:
         deadline = time.monotonic() + seconds
         while True:
-            async with Transaction(self._database, tenant_id) as tx:
+            async with Transaction(self._database, tenant_id, tuning=FORCE_REPLAN) as tx:
                 taken = await _refresh_batch(tx.connection, tenant_id)
                 await tx.commit()
             if taken is not None and taken < CHANGES_PER_BATCH:
@@ -214,8 +213,7 @@ class SqlReportTotals(SqlQueries):
     ) -> Sequence[DayTotal]:
         start, end = bounds(period, zone)
         values = {"tenant": tenant_id, "zone": zone, "start": start, "end": end}
-        async with Transaction(self._database, tenant_id) as tx:
-            await tx.connection.execute(FORCE_REPLAN)
+        async with Transaction(self._database, tenant_id, tuning=FORCE_REPLAN) as tx:
             return [DayTotal(*row) for row in await tx.connection.execute(MESSAGES_BY_DAY, values)]
 
     async def expenses_by_day(
@@ -287,16 +285,14 @@ class SqlReportTotals(SqlQueries):
 
     async def booked(self, tenant_id: TenantId, period: Period, zone: str) -> Sequence[OrderId]:
         query = booked_orders(tenant_id, *bounds(period, zone))
-        async with Transaction(self._database, tenant_id) as tx:
-            await tx.connection.execute(FORCE_REPLAN)
+        async with Transaction(self._database, tenant_id, tuning=FORCE_REPLAN) as tx:
             return sorted(await tx.connection.scalars(query), reverse=True)
 
     async def figures(
         self, tenant_id: TenantId, order_ids: Sequence[OrderId]
     ) -> Mapping[OrderId, Sequence[OrderFigure]]:
         found: dict[OrderId, list[OrderFigure]] = {each: [] for each in order_ids}
-        async with Transaction(self._database, tenant_id) as tx:
-            await tx.connection.execute(FORCE_REPLAN)
+        async with Transaction(self._database, tenant_id, tuning=FORCE_REPLAN) as tx:
             rows = await tx.connection.execute(_OF_ORDERS, {"tenant": tenant_id, "ids": order_ids})
         for order_id, *figure in rows:
             found[order_id].append(OrderFigure(*figure))
@@ -321,7 +317,7 @@ async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> in
     tenant = {"tenant": tenant_id}
     if not await connection.scalar(_HAS_CHANGES, tenant):
         return 0
-    if not await connection.scalar(_BEGIN, tenant):
+    if not await connection.scalar(_TRY_LOCK, tenant):
         return None
     await connection.execute(_QUEUE_OUTDATED, tenant)
     batch = (await connection.execute(_TAKE_CHANGES, tenant | {"limit": CHANGES_PER_BATCH})).one()
