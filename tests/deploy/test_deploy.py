@@ -40,7 +40,7 @@ def test_install_0_3_0(shop: Installation) -> None:
 
 
 def test_restart_of_docker(installation: Installation, request: pytest.FixtureRequest) -> None:
-    """The daemon keeps 700 MB after 0.3.0's builds, which an upgrade in 2 GB needs."""
+    """The daemon keeps memory after 0.3.0's builds, which an upgrade in 2 GB needs."""
     if request.session.testsfailed or not installation.engine.restart:
         pytest.skip("an earlier step failed, or the engine is the user's")
     names = installation.containers().keys()

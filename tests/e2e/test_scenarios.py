@@ -10,7 +10,7 @@ import pytest_asyncio
 
 from ai_platform.scenarios.environment import ScenarioEnvironment, open_environment
 from ai_platform.scenarios.run import Result, run_scenario
-from ai_platform.scenarios.scenario import LoadedScenario, Scenario, read_folder
+from ai_platform.scenarios.scenario import LoadedScenario, Scenario, ScenarioPhoto, read_folder
 from tests.support.servers.postgres import PostgresForTests
 
 FOLDER = Path(__file__).parents[1] / "scenarios"
@@ -20,7 +20,10 @@ _SEEN: set[Path] = set()
 def _written() -> Iterator[Any]:
     """Each file's first scenario, and those with a photo. The rest wait for `make scenarios`."""
     for filed in read_folder(FOLDER):
-        has_photo = "photo=" in repr(filed.scenario)
+        messages = (
+            each for step in filed.scenario.chat for each in step.customer or step.other or ()
+        )
+        has_photo = any(isinstance(each, ScenarioPhoto) for each in messages)
         marks = [pytest.mark.whole] if filed.file in _SEEN and not has_photo else []
         _SEEN.add(filed.file)
         yield pytest.param(filed, marks=marks, id=filed.label)

@@ -95,11 +95,11 @@ class ScenarioEnvironment:
         """Run due tasks, including those that they enqueue, until none is left."""
         while claims := [*await self._due(Queue.CRM_TASKS), *await self._due(Queue.WA_MESSAGES)]:
             # A turn comes last. It would wait for unstored messages and for an image's matching.
-            others = [each for each in claims if each.kind != TURN_TASK]
-            for claim in claims if others else ():
-                if claim.kind == TURN_TASK:
-                    await self.work.queue.release(claim)
-            for claim in others or claims:
+            turns = [each for each in claims if each.kind == TURN_TASK]
+            if others := [each for each in claims if each.kind != TURN_TASK]:
+                for turn in turns:
+                    await self.work.queue.release(turn)
+            for claim in others or turns:
                 await self._handle(claim)
 
     async def wait(self, tenant_id: TenantId, duration: timedelta) -> None:

@@ -120,7 +120,7 @@ class ToolCalls:
 
     @property
     def schemas(self) -> list[dict[str, Any]]:
-        """The schemas of the tools on offer. They are the same in every call of a turn."""
+        """The schemas of the tools on offer. They change only when the turn is loaded again."""
         turn = self._turn
         settings = ToolSettings.of(turn.shop, turn.background)
         if has_file(self._journal.steps, turn.history):  # the receipt of an order placed elsewhere

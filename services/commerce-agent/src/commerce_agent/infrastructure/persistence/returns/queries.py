@@ -90,8 +90,8 @@ class SqlReturnQueries(SqlQueries):
     async def counts(
         self, tenant_id: TenantId, *, only_open: bool = False
     ) -> Mapping[ReturnStatus, int]:
-        none = {each: 0 for each in ReturnStatus if each.is_open or not only_open}
+        zeros = {each: 0 for each in ReturnStatus if each.is_open or not only_open}
         query = select(returns.c.status, func.count()).filter_by(tenant_id=tenant_id)
-        query = query.where(returns.c.status.in_(none), text(f"NOT {of_test_order('returns')}"))
+        query = query.where(returns.c.status.in_(zeros), text(f"NOT {of_test_order('returns')}"))
         rows = await self._execute(tenant_id, query.group_by(returns.c.status))
-        return none | {ReturnStatus(name): n for name, n in rows}
+        return zeros | {ReturnStatus(name): n for name, n in rows}
