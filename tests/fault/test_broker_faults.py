@@ -132,6 +132,7 @@ async def test_row_06_an_unreachable_broker_costs_time_and_no_memory(
         await customers.one()
         await until(lambda: waha.texts())
         failed, memory = hints(Queue.CRM_TASKS, "failed"), _resident_megabytes()
+        tasks = len(asyncio.all_tasks())
         if how == "refused":
             bus.proxy.refuse()
             bus.proxy.reset()
@@ -143,7 +144,7 @@ async def test_row_06_an_unreachable_broker_costs_time_and_no_memory(
         assert waha.texts() == ["Jawaban untuk: pesan 0"]
         assert _resident_megabytes() - memory < 20
         # each message of the last seconds may still be on its way to the broker, in two tasks
-        assert len(asyncio.all_tasks()) < 60 + 2 * BROKER_TIMEOUT_SECONDS / EVERY
+        assert len(asyncio.all_tasks()) - tasks < 2 * BROKER_TIMEOUT_SECONDS / EVERY
         if how == "black hole":  # each publish gave up after 5 s, and its row is due again
             assert hints(Queue.CRM_TASKS, "failed") > failed
             assert {line["error"] for line in bus.live.logged("hints_not_published")} == {
