@@ -196,3 +196,44 @@ async def test_cancelling_needs_a_request_or_a_yes_to_that_question(chat, is_pla
 
     assert await chat.status() == "cancelled"
     assert await chat.chat_env.db.fetchval("SELECT sum(reserved) FROM variants") == 0
+
+
+async def statuses(chat):
+    found = await chat.chat_env.db.fetch("SELECT status FROM orders ORDER BY created_at")
+    return [row["status"] for row in found]
+
+
+async def open_change(chat):
+    """Place an order and begin to change it. Returns the order's number."""
+    await chat.place()
+    number = (await order(chat.chat_env))["number"]
+    await chat.say("mau ubah", asks(("change_order", {})), says("[[order]]"))
+    return number
+
+
+@pytest.mark.parametrize(
+    ("words", "verdict", "status"),
+    [
+        ("ga jadi ganti, tetap yang tadi", NO, "confirmed"),
+        ("batalkan perubahannya saja, pesanan yang tadi tetap", NO, "confirmed"),
+        ("batalkan pesanannya", YES, "cancelled"),
+        ("batalkan pesanannya", "no verdict", "cancelled"),
+        ("tetap yang tadi aja", YES, "confirmed"),
+    ],
+)
+async def test_the_checking_model_can_only_stop_a_cancellation(chat, words, verdict, status):
+    number = await open_change(chat)
+    chat.model.verdicts(verdict)
+
+    await chat.say(words, asks(("cancel_order", {"order": number})), says("Baik, Kak."))
+
+    assert (await statuses(chat))[0] == status
+
+
+async def test_a_change_is_dropped_in_any_wording_and_the_order_stands(chat):
+    number = await open_change(chat)
+
+    reply = await chat.say("tetap yang tadi aja", asks(CANCEL), says("[[order]]"))
+
+    assert await statuses(chat) == ["confirmed", "cancelled"]
+    assert number in reply

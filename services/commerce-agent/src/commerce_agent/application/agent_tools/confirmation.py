@@ -235,9 +235,19 @@ class ProposedConsent:
         raise UnclearConsent
 
     async def wants_cancelled(self, context: AgentContext, order: Order) -> bool:
-        """Check that the customer asks to cancel this whole order, or says yes to that question."""
-        if agrees_to_cancel(context.history, context.heard):
+        """Check that the customer asks to cancel this whole order, or says yes to that question.
+
+        The checking model can overrule a request about a placed order. Dropping a change needs no
+        request, because its original stands.
+        """
+        if (order.is_open and order.replaces) or agrees_to_cancel(context.history, context.heard):
             return True
+        if not await self._is_requested(context, order):
+            return False
+        reply = _last_reply(context.history, context.heard)
+        return order.is_open or await context.ask_cancellation(reply, context.said) != Consent.NO
+
+    async def _is_requested(self, context: AgentContext, order: Order) -> bool:
         asks = cancellation.empties_basket if order.is_open else requests_cancellation
         if not asks(context.said):
             return False

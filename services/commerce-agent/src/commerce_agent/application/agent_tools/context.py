@@ -33,7 +33,7 @@ T = TypeVar("T")
 
 
 class Consent(StrEnum):
-    """The checking model's verdict on whether a customer agrees to a recap."""
+    """The checking model's verdict on whether a customer agrees to a recap or a cancellation."""
 
     YES = "yes"
     NO = "no"
@@ -43,9 +43,11 @@ class Consent(StrEnum):
 
 AskConsent: TypeAlias = Callable[[str, str, str], Awaitable[Consent]]
 """Takes a recap's text, what the shop has written since, and the customer's unanswered words."""
+AskCancellation: TypeAlias = Callable[[str, str], Awaitable[Consent]]
+"""Takes the shop's last reply and the customer's unanswered words."""
 
 
-async def always_unsure(recap: str, since: str, words: str) -> Consent:
+async def always_unsure(*texts: str) -> Consent:
     """Answer as a shop without a checking model does."""
     return Consent.UNSURE
 
@@ -96,6 +98,8 @@ class AgentContext:
     """The shop's profile and policies, and the passages that this turn has retrieved."""
     ask_consent: AskConsent = always_unsure
     """Calls a model and writes to the journal, so it must not run inside a transaction."""
+    ask_cancellation: AskCancellation = always_unsure
+    """Like `ask_consent`, it must not run inside a transaction."""
     is_foreign: bool = False
     """True if the customer writes in another language than the shop."""
     has_checking_model: bool = False

@@ -63,8 +63,9 @@ from shared.kernel.errors import Conflict
 class CancellationNotRequested(Conflict):
     code = "not_called_off"
     message = (
-        "Not cancelled: the customer has not clearly asked for it. End your reply with one "
-        'yes-or-no question, such as "Mau saya batalkan pesanannya?" or "Shall I cancel the '
+        "Not cancelled: the customer has not clearly asked for it. To drop only a basket that "
+        "replaces this order, leave out `order`. If they may want to cancel, end your reply with "
+        'one yes-or-no question, such as "Mau saya batalkan pesanannya?" or "Shall I cancel the '
         'order?", and call cancel_order again after their yes.'
     )
 

@@ -170,8 +170,11 @@ class _AgentRun:
         self._model = ChatModel(turn, journal, llm, caller, media, self._language, self._time_left)
         checker = CheckingModel(turn, journal, llm, caller)
         consent = partial(checker.consent, left=self._time_left)
+        cancellation = partial(checker.cancellation, left=self._time_left)
         self._is_checked = checker.is_on()
-        self._calls = ToolCalls(turn, journal, tools, self._language, consent, self._is_checked)
+        self._calls = ToolCalls(
+            turn, journal, tools, self._language, consent, self._is_checked, cancellation
+        )
         self._overview = ToolOutcome(result="")
         read_orders = partial(self._calls.read, CURRENT_ORDERS)
         self._check = DraftCheck(turn, journal, llm, caller, read_orders)

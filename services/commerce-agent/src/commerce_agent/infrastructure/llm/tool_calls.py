@@ -17,6 +17,7 @@ from commerce_agent.application.agent_tools.confirmation import (
 )
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
+    AskCancellation,
     AskConsent,
     ToolOutcome,
     always_unsure,
@@ -103,8 +104,10 @@ class ToolCalls:
         language: str,
         ask_consent: AskConsent = always_unsure,
         has_checking_model: bool = False,
+        ask_cancellation: AskCancellation = always_unsure,
     ) -> None:
-        self._ask_consent, self._has_checking_model = ask_consent, has_checking_model
+        self._ask_consent, self._ask_cancellation = ask_consent, ask_cancellation
+        self._has_checking_model = has_checking_model
         self._turn = turn
         self._journal = journal
         self._tools = tools
@@ -266,6 +269,7 @@ class ToolCalls:
             last_delivery=turn.customer.last_delivery,
             has_price_list=turn.customer.has_price_list,
             ask_consent=self._ask_consent,
+            ask_cancellation=self._ask_cancellation,
             has_checking_model=self._has_checking_model,
             blocks=view.reply_blocks(self._journal.steps, turn.history),
             parting_words=change.parting_words,

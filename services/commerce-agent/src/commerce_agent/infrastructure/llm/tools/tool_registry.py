@@ -105,7 +105,8 @@ _NO_BASKET = (
 )
 _NO_ORDER = (
     "No placed order is under discussion. For a basket, call quote_total and wait for a yes. For an"
-    " earlier order, call get_order_status."
+    " earlier order, call get_order_status. An open basket must first be placed or, if they drop"
+    " it, ended by cancel_order without `order`."
 )
 _INSTEAD: Mapping[str, str] = MappingProxyType(
     {
