@@ -146,7 +146,9 @@ async def test_it_fits_a_phone(browser: Browser, gateway_db: TestDatabase, shop:
             assert width <= phone["width"]
             await page.get_by_label("Customers", exact=True).click()
             await page.get_by_role("button", name="New customer").click()
-            await page.get_by_role("button", name="Start chat").click()
+            await page.get_by_role("button", name="Cancel").click()
+            await page.get_by_role("button", name="New customer").click()
+            await page.get_by_role("textbox", name="Name").press("Enter")
             await page.locator(".row.out").wait_for(state="detached")
             assert bad == []
 

@@ -48,13 +48,17 @@ const PLACES = [
   ["Taman Mini", -6.3024, 106.8951],
 ];
 
+// Cancel is no submit button, because Enter presses the first of those.
+for (const cancel of document.querySelectorAll('dialog button[value="cancel"]')) {
+  cancel.addEventListener("click", () => cancel.closest("dialog").close());
+}
+
 // `act` does the work and may refuse: the dialog then stays and says why.
 export function ask(dialog, act) {
   const form = dialog.querySelector("form");
   const failed = dialog.querySelector(".form-error");
   return new Promise((resolve) => {
     const submit = async (event) => {
-      if (event.submitter?.value === "cancel") return;
       event.preventDefault();
       try {
         const done = await act(new FormData(form));
