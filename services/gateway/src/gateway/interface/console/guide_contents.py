@@ -22,10 +22,10 @@ TOPICS: Final = {
     "ai": "ai knowledge",
     "ajari-ai": "ai/tests",
     "sehari-hari": "home inbox orders customers tickets search settings/alerts settings/labels"
-    " settings/quick-replies settings/notifications settings/follow-ups",
+    " settings/quick-replies settings/notifications settings/follow-ups reports",
     "retur": "returns settings/returns",
     "broadcast": "broadcasts vouchers settings/whatsapp-templates",
-    "biaya": "reports settings/rates",
+    "biaya": "reports/more settings/rates",
     "masalah": "account health settings/audit-log",
 }
 """The addresses below ``/console`` that each page explains."""
