@@ -40,9 +40,12 @@ async def connect(url: str) -> AsyncIterator[AbstractConnection]:
         await connection.connect(timeout=BROKER_TIMEOUT_SECONDS)
         yield connection
     finally:
-        with suppress(*BROKER_ERRORS):
-            async with asyncio.timeout(BROKER_TIMEOUT_SECONDS):
-                await connection.close()
+        try:
+            with suppress(*BROKER_ERRORS):
+                async with asyncio.timeout(BROKER_TIMEOUT_SECONDS):
+                    await connection.close()
+        finally:
+            await connection.close()  # after an interrupted close, this only marks it as closed
 
 
 async def maintain_session(

@@ -5,6 +5,8 @@ import gc
 import logging
 import socket
 import warnings
+from contextlib import suppress
+from types import SimpleNamespace
 
 import pytest
 
@@ -34,3 +36,20 @@ async def test_a_connection_that_could_not_be_opened_needs_no_loop_to_be_forgott
         warnings.simplefilter("always")
         await asyncio.to_thread(forget)  # the garbage collector may run in any thread
     assert [str(each.message) for each in told] == []
+
+
+@pytest.mark.parametrize("error", [TimeoutError, asyncio.CancelledError])
+async def test_a_connection_whose_close_was_interrupted_counts_as_closed(monkeypatch, error):
+    async def fail(reason):
+        raise error
+
+    async def open_transport(self, **options):
+        self.transport = SimpleNamespace(close=fail)
+
+    monkeypatch.setattr("aio_pika.Connection.connect", open_transport)
+
+    with suppress(asyncio.CancelledError):
+        async with connect("amqp://127.0.0.1/") as connection:
+            assert not connection.is_closed
+
+    assert connection.is_closed
