@@ -8,7 +8,7 @@ from datetime import timedelta
 from typing import Any, Final
 
 import pytest
-from hypothesis import HealthCheck, Phase, settings
+from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import (
     RuleBasedStateMachine,
@@ -237,18 +237,23 @@ class Shops:
         return self.now
 
 
+# The long run is in parts with a new database each, because an audit reads the earlier shops too.
+_LONG = [pytest.mark.whole, pytest.mark.private_database]
+
+
 @pytest.mark.parametrize(
-    ("runs", "steps"), [(40, 30), pytest.param(300, 50, marks=pytest.mark.whole)]
+    ("runs", "steps", "part"),
+    [(40, 30, None), *(pytest.param(50, 50, n, marks=_LONG) for n in range(6))],
 )
 async def test_a_hostile_model_moves_no_money_no_stock_and_no_order(
-    open_shop: OpenShop, gateways: MemoryGateways, runs: int, steps: int
+    open_shop: OpenShop, gateways: MemoryGateways, runs: int, steps: int, part: int | None
 ) -> None:
     model = ScriptedModel(otherwise=lambda messages: shops.now.answer(messages))
     async with open_shop(model) as chat_env:
         shops = Shops(chat_env, gateways, always_audit=runs > 40)
         await asyncio.to_thread(
             run_state_machine_as_test,
-            lambda: HostileModel(shops),
+            seed(part)(lambda: HostileModel(shops)),
             settings=settings(
                 max_examples=runs,
                 stateful_step_count=steps,
