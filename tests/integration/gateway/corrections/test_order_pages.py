@@ -16,6 +16,11 @@ from tests.support.gateway.served import served
 LINK = re.compile(
     r'(?:href|hx-get)="(/console/(?:orders|customers|returns|tickets|payments|packing)[^"#]*)"'
 )
+LIVE_UPDATE_WITH_AN_ENDLESS_PAUSE = """() => {
+    const startTimer = setTimeout;
+    window.setTimeout = (run, ms, ...rest) => (ms >= 500 ? 0 : startTimer(run, ms, ...rest));
+    document.dispatchEvent(new CustomEvent("live:changed", { detail: {} }));
+}"""
 
 
 async def test_the_page_leads_from_a_wish_to_cancel_to_the_refund(http, clothes, owner, agent):
@@ -36,7 +41,9 @@ async def test_the_page_leads_from_a_wish_to_cancel_to_the_refund(http, clothes,
 
 
 @pytest.mark.browser
-async def test_a_rare_action_is_in_the_menu_on_a_phone(gateway_db, clothes, owner):
+async def test_a_rare_action_is_in_the_menu_and_its_result_shows_at_once(
+    gateway_db, clothes, owner
+):
     order = await clothes.placed(method="cod")
     async with open_browser() as browser, served(gateway_db) as url:
         context = await browser.new_context(viewport=PHONE, locale="en")
@@ -45,13 +52,14 @@ async def test_a_rare_action_is_in_the_menu_on_a_phone(gateway_db, clothes, owne
         page = await context.new_page()
         await page.goto(f"{url}/console/orders/{order['id']}")
         await expect(page.locator(".next-step .primary")).to_have_text("Ship the order")
+        await page.evaluate(LIVE_UPDATE_WITH_AN_ENDLESS_PAUSE)
 
         await page.get_by_role("button", name="More actions").click()
         assert await page_problems(page) == []
         await page.get_by_role("button", name="Cancel the order").click()
         await page.locator("#modal").get_by_role("button", name="Cancel the order").click()
 
-        await expect(page.locator(".next-step .badge")).to_have_text("Cancelled")
+        assert await page.locator(".next-step .badge").all_inner_texts() == ["Cancelled"]
         await context.close()
 
 

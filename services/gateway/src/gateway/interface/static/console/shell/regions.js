@@ -23,17 +23,26 @@ export async function refresh(region) {
   states.set(region, state);
   while (state.again && region.isConnected) {
     state.again = false;
+    const skipped = new Promise((resolve) => {
+      state.skipPause = resolve;
+    });
     const loaded = await whileBusy(load(region));
     state.again ||= !loaded;
-    await sleep(loaded ? MIN_INTERVAL_MS : RETRY_MS);
+    await Promise.race([sleep(loaded ? MIN_INTERVAL_MS : RETRY_MS), skipped]);
   }
   states.delete(region);
+}
+
+// What the user did shows at once: the pause between refreshes is for events.
+function refreshNow(region) {
+  states.get(region)?.skipPause();
+  refresh(region);
 }
 
 // Follows each action. A response that was requested before the action would show the old values.
 export function refreshAll() {
   actions += 1;
-  regions().forEach(refresh);
+  regions().forEach(refreshNow);
 }
 
 // Returns false if the region must be tried again.
@@ -97,7 +106,7 @@ function applyFilters(form) {
   for (const id of form.dataset.filters.split(" ")) {
     const region = document.getElementById(id);
     region.setAttribute("aria-busy", "true");
-    refresh(region);
+    refreshNow(region);
   }
 }
 
