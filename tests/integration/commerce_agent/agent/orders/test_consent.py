@@ -230,6 +230,25 @@ async def test_the_checking_model_can_only_stop_a_cancellation(chat, words, verd
     assert (await statuses(chat))[0] == status
 
 
+@pytest.mark.parametrize(
+    ("question", "verdict", "status"),
+    [
+        ("Mau saya batalkan perubahannya?", NO, "confirmed"),
+        ("Ga jadi ganti ya Kak?", NO, "confirmed"),
+        ("Mau saya batalkan pesanannya?", YES, "cancelled"),
+        ("Mau saya batalkan pesanannya?", "no verdict", "cancelled"),
+    ],
+)
+async def test_a_yes_to_dropping_a_change_keeps_the_order(chat, question, verdict, status):
+    number = await open_change(chat)
+    await chat.say("hmm bingung", says(question))
+    chat.model.verdicts(verdict)
+
+    await chat.say("iya", asks(("cancel_order", {"order": number})), says("Baik, Kak."))
+
+    assert (await statuses(chat))[0] == status
+
+
 async def test_a_change_is_dropped_in_any_wording_and_the_order_stands(chat):
     number = await open_change(chat)
 

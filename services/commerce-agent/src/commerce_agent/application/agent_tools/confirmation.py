@@ -237,10 +237,10 @@ class ProposedConsent:
     async def wants_cancelled(self, context: AgentContext, order: Order) -> bool:
         """Check that the customer asks to cancel this whole order, or says yes to that question.
 
-        The checking model can overrule a request about a placed order. Dropping a change needs no
+        The checking model can overrule either for a placed order. Dropping a change needs no
         request, because its original stands.
         """
-        if (order.is_open and order.replaces) or agrees_to_cancel(context.history, context.heard):
+        if order.is_open and order.replaces:
             return True
         if not await self._is_requested(context, order):
             return False
@@ -248,6 +248,8 @@ class ProposedConsent:
         return order.is_open or await context.ask_cancellation(reply, context.said) != Consent.NO
 
     async def _is_requested(self, context: AgentContext, order: Order) -> bool:
+        if agrees_to_cancel(context.history, context.heard):
+            return True
         asks = cancellation.empties_basket if order.is_open else requests_cancellation
         if not asks(context.said):
             return False
