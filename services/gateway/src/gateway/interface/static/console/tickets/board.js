@@ -1,7 +1,7 @@
 // Moves tickets on the board: by dragging, by Shift and an arrow key, or by the buttons on a phone.
 
 import { t } from "../shell/i18n.js";
-import { refresh } from "../shell/regions.js";
+import { refreshAll } from "../shell/regions.js";
 import { toast } from "../shell/toast.js";
 
 const board = document.getElementById("board");
@@ -13,7 +13,7 @@ function save(card) {
   const column = card.closest("[data-column]");
   if (column.hasAttribute("data-closes-tickets")) {
     toast(t("Open the ticket to close it: that cannot be undone."), { error: true });
-    refresh(board);
+    refreshAll();
     return;
   }
   form.elements.ticket.value = card.dataset.ticket;
@@ -21,7 +21,7 @@ function save(card) {
   form.elements.after.value = card.previousElementSibling?.dataset.ticket ?? "";
   form.requestSubmit();
 }
-form.addEventListener("htmx:finally:request", () => refresh(board));
+for (const type of ["htmx:response:error", "htmx:error"]) form.addEventListener(type, refreshAll);
 
 function step(card, key) {
   const column = card.closest("[data-column]");
@@ -78,6 +78,6 @@ board.addEventListener("dragend", () => {
   dragged.classList.remove("dragged");
   for (const name of ["data-edited", "data-dropped"]) dragged.removeAttribute(name);
   if (dropped) save(dragged);
-  else refresh(board);
+  else refreshAll();
   dragged = null;
 });
