@@ -40,6 +40,19 @@ async def test_the_page_leads_from_a_wish_to_cancel_to_the_refund(http, clothes,
     assert await clothes.open_tickets() == []
 
 
+@pytest.mark.parametrize("method", ["cod", "cash"])
+async def test_a_delivered_order_no_longer_waits_for_its_hand_over(http, clothes, owner, method):
+    path = f"/orders/{(await clothes.placed(method=method))['id']}"
+    await clothes.must("POST", f"{path}/ship", {})
+    assert "in cash at hand-over" in await text_of(http, f"/console{path}", owner)
+
+    await clothes.must("POST", f"{path}/deliver", {})
+
+    page = await text_of(http, f"/console{path}", owner)
+    assert "in cash at hand-over" not in page
+    assert "The customer has the items" in page
+
+
 @pytest.mark.browser
 async def test_a_rare_action_is_in_the_menu_and_its_result_shows_at_once(
     gateway_db, clothes, owner
