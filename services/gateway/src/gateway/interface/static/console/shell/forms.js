@@ -61,13 +61,21 @@ const forgetEdits = (element) => {
   for (const each of [element, ...element.querySelectorAll("[data-edited]")])
     each.removeAttribute("data-edited");
 };
-document.addEventListener("input", ({ target }) => {
-  if (!target.closest("[data-region]") || target.closest("[data-filters]")) return;
-  target.toggleAttribute(
+function markEdit(field) {
+  if (!field.closest("[data-region]") || field.closest("[data-filters]")) return;
+  field.toggleAttribute(
     "data-edited",
-    target.value !== target.defaultValue || target.type === "checkbox",
+    field.value !== field.defaultValue || field.type === "checkbox",
   );
-});
+}
+// Somebody may go on typing in a field while it saves itself.
+function markLaterEdits({ form, body }) {
+  for (const field of [...form.elements].filter(({ type }) => type === "text")) {
+    field.defaultValue = body.get(field.name);
+    markEdit(field);
+  }
+}
+document.addEventListener("input", ({ target }) => markEdit(target));
 document.addEventListener("reset", ({ target }) => forgetEdits(target));
 
 document.addEventListener("click", ({ target }) => {
@@ -80,12 +88,23 @@ document.addEventListener("click", ({ target }) => {
 
 const savesItself = (ctx) => ctx.sourceElement.hasAttribute("hx-trigger");
 const isSubmitted = (ctx) => ctx.sourceEvent?.type === "submit" && !savesItself(ctx);
+// Each request of such a form is a change of its own, and waits for the one before.
+const isQueued = (ctx) => ctx.sourceElement.matches("form[hx-sync='this:queue all']");
+const queuedKeys = new Set();
 
 // The key is chosen before htmx queues a request, so that a double tap has one key.
-document.addEventListener("htmx:config:request", ({ detail: { ctx } }) => {
+document.addEventListener("htmx:config:request", (event) => {
+  const { ctx } = event.detail;
   const { action, method, body, headers } = ctx.request;
-  const owner = isSubmitted(ctx) ? formOf(ctx) : ctx.sourceEvent;
-  if (isChange(action, method)) headers["idempotency-key"] = keyFor(method, action, body, owner);
+  if (!isChange(action, method)) return;
+  const owner = isSubmitted(ctx) && !isQueued(ctx) ? formOf(ctx) : ctx.sourceEvent;
+  const key = keyFor(method, action, body, owner);
+  headers["idempotency-key"] = key;
+  if (queuedKeys.has(key)) event.preventDefault(); // Enter both changes a field and submits it
+  if (isQueued(ctx)) queuedKeys.add(key);
+});
+document.addEventListener("htmx:finally:request", ({ detail: { ctx } }) => {
+  queuedKeys.delete(ctx.request.headers["idempotency-key"]);
 });
 
 document.addEventListener("htmx:before:request", ({ detail: { ctx } }) => {
@@ -100,6 +119,7 @@ document.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
   const form = formOf(ctx);
   if (status < 400) forgetEdits(form ?? ctx.sourceElement);
   if (!headers.has("x-done")) return;
+  if (isQueued(ctx)) markLaterEdits(ctx.request);
   const message = decodeURIComponent(headers.get("x-done"));
   const undo = status === 200 && ctx.text?.startsWith("{") ? JSON.parse(ctx.text) : null;
   if (headers.has("hx-redirect") || headers.has("hx-refresh")) {

@@ -16,12 +16,18 @@ function save(card) {
     refreshAll();
     return;
   }
-  form.elements.ticket.value = card.dataset.ticket;
-  form.elements.column.value = column.dataset.column;
-  form.elements.after.value = card.previousElementSibling?.dataset.ticket ?? "";
-  form.requestSubmit();
+  const { ticket } = card.dataset;
+  const after = card.previousElementSibling?.dataset.ticket ?? "";
+  const values = { ticket, column: column.dataset.column, after };
+  card.dataset.edited = JSON.stringify(values); // holds back refreshes until this move is answered
+  // The last lost request to each address is sent again, so each card has an address of its own.
+  htmx.ajax("POST", `${form.getAttribute("hx-post")}?ticket=${ticket}`, { source: form, values });
 }
-for (const type of ["htmx:response:error", "htmx:error"]) form.addEventListener(type, refreshAll);
+form.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
+  const card = document.getElementById(`card-${ctx.values.ticket}`);
+  if (card?.dataset.edited === JSON.stringify(ctx.values)) card.removeAttribute("data-edited");
+});
+form.addEventListener("htmx:response:error", refreshAll);
 
 function step(card, key) {
   const column = card.closest("[data-column]");
