@@ -86,6 +86,43 @@ async def test_what_is_typed_while_a_field_saves_stays(page, stock):
     assert await stock.input_value() == "81"
 
 
+async def test_reconnecting_saves_what_was_entered_and_not_what_is_half_typed(page, stock):
+    await page.context.set_offline(True)
+    await stock.fill("20")
+    await stock.press("Enter")
+    await stock.fill("3")
+
+    async with page.expect_response("**/stock") as saved:
+        await page.context.set_offline(False)
+
+    assert (await saved.value).request.post_data == "stock=20"
+
+
+async def test_each_odd_price_gets_its_question_unless_it_was_corrected(page, stock):
+    prices = page.get_by_label("Price of")
+    async with held_changes(page):
+        for row, price in ((0, "1.000"), (0, "190.000"), (1, "2.000"), (2, "3.000")):
+            await prices.nth(row).fill(price)
+            await prices.nth(row).press("Enter")
+
+    for _ in range(2):
+        async with page.expect_response("**/price"):
+            await page.get_by_role("button", name="Yes, save").click()
+
+    await page.reload()
+    saved = [await prices.nth(row).get_attribute("value") for row in range(3)]
+    assert saved == ["190.000", "2.000", "3.000"]
+
+
+async def test_leaving_asks_while_a_change_waits_to_be_sent(page, cards):
+    may_leave = "dispatchEvent(new Event('beforeunload', {cancelable: true}))"
+    async with held_changes(page):
+        await move_all(page)
+        assert not await page.evaluate(may_leave)
+
+    assert await page.evaluate(may_leave)
+
+
 async def test_quick_moves_on_the_board_are_all_saved(page, cards):
     async with held_changes(page):
         await move_all(page)

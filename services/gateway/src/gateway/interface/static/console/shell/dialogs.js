@@ -21,7 +21,14 @@ if (modal) {
   modal.addEventListener("close", () => modal.open || modal.replaceChildren());
 }
 
+// A question waits until the one before it is answered.
+let lastAnswer = Promise.resolve();
 export function ask(question, label, refusal = t("Go back")) {
+  lastAnswer = lastAnswer.then(() => showQuestion(question, label, refusal));
+  return lastAnswer;
+}
+
+function showQuestion(question, label, refusal) {
   const dialog = document.getElementById("confirm");
   dialog.querySelector("p").textContent = question;
   dialog.querySelector("[value=yes]").textContent = label;

@@ -7,7 +7,7 @@ import { whileBusy } from "./ready.js";
 import { refreshAll } from "./regions.js";
 import { isChange, isProblem, keyFor, send } from "./sending.js";
 import { toast, toastOnNextPage } from "./toast.js";
-import { unsent } from "./unsaved.js";
+import { unsent, waiting } from "./unsaved.js";
 import { upload } from "./uploads.js";
 
 const formOf = (ctx) => ctx?.request?.form ?? null;
@@ -100,8 +100,11 @@ document.addEventListener("htmx:config:request", (event) => {
   const owner = isSubmitted(ctx) && !isQueued(ctx) ? formOf(ctx) : ctx.sourceEvent;
   const key = keyFor(method, action, body, owner);
   headers["idempotency-key"] = key;
-  if (queuedKeys.has(key)) event.preventDefault(); // Enter both changes a field and submits it
-  if (isQueued(ctx)) queuedKeys.add(key);
+  if (!isQueued(ctx)) return;
+  // Enter both changes a field and submits it.
+  if (savesItself(ctx) && queuedKeys.has(key)) return event.preventDefault();
+  queuedKeys.add(key);
+  waiting.add(ctx);
 });
 document.addEventListener("htmx:finally:request", ({ detail: { ctx } }) => {
   queuedKeys.delete(ctx.request.headers["idempotency-key"]);
@@ -111,6 +114,7 @@ document.addEventListener("htmx:before:request", ({ detail: { ctx } }) => {
   const hasFiles = [...(ctx.request.body?.values() ?? [])].some((value) => value.size);
   ctx.fetch = (url, options) => send(url, options, hasFiles ? upload : fetch);
   unsent.delete(ctx.request.action);
+  waiting.delete(ctx);
   if (formOf(ctx)) clearAnswers(formOf(ctx));
 });
 
@@ -132,12 +136,17 @@ document.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
   refreshAll();
 });
 
-// The same values are sent again, even if a refresh has changed the form meanwhile.
+// The element's next request sends these values, whatever was typed or refreshed meanwhile.
+function reuseBody(element, body) {
+  const useBody = ({ detail }) => Object.assign(detail.ctx.request, { body });
+  element.addEventListener("htmx:config:request", useBody, { once: true });
+}
+
 async function askThenRepeat({ form, body }, question) {
+  if ([...waiting].some((ctx) => formOf(ctx) === form)) return; // the value was corrected already
   if (!(await ask(question, t("Yes, save")))) return showError(form, { detail: t("Not saved.") });
   body.set("agreed", question);
-  const useBody = ({ detail }) => Object.assign(detail.ctx.request, { body });
-  form.addEventListener("htmx:config:request", useBody, { once: true });
+  reuseBody(form, body);
   form.requestSubmit();
 }
 
@@ -158,7 +167,10 @@ document.addEventListener("htmx:response:error", ({ detail: { ctx } }) => {
 });
 
 function sendUnsent() {
-  for (const ctx of [...unsent.values()]) repeat(ctx);
+  for (const ctx of [...unsent.values()]) {
+    reuseBody(ctx.sourceElement, ctx.request.body);
+    repeat(ctx);
+  }
 }
 
 // A form has its own button to try again. A control that saves itself also does so on reconnecting.

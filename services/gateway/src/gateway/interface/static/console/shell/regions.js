@@ -52,7 +52,8 @@ async function load(region) {
   const headers = { "hx-request": "true", "hx-current-url": location.href, "x-region": region.id };
   let response, text;
   try {
-    response = await send(source, { headers });
+    // With its cache, Chromium sends requests for the same address one after another.
+    response = await send(source, { headers, cache: "no-store" });
     text = await response.text();
   } catch {
     setOnline(false);

@@ -7,6 +7,8 @@ const valuesBefore = new WeakMap();
 const touched = new Set();
 // The lost requests of controls that save themselves, by address.
 export const unsent = new Map();
+// The requests that wait for an earlier one of their form.
+export const waiting = new Set();
 
 const valuesOf = (form) =>
   JSON.stringify(
@@ -29,7 +31,7 @@ function touch(form) {
 }
 
 export const hasUnsaved = (within = document) =>
-  [...unsent.values()].some(({ sourceElement }) => within.contains(sourceElement)) ||
+  [...unsent.values(), ...waiting].some(({ sourceElement }) => within.contains(sourceElement)) ||
   [...touched].some(
     (form) =>
       within.contains(form) &&
@@ -39,6 +41,7 @@ export const hasUnsaved = (within = document) =>
 export function forgetUnsaved() {
   touched.clear();
   unsent.clear();
+  waiting.clear();
 }
 
 for (const type of ["focusin", "pointerdown", "beforeinput"]) addEventListener(type, remember);

@@ -58,7 +58,7 @@ board.addEventListener("click", ({ target }) => {
 board.addEventListener("dragstart", (event) => {
   dragged = event.target.closest("[data-ticket]");
   dragged?.classList.add("dragged");
-  dragged?.setAttribute("data-edited", ""); // holds back refreshes
+  dragged?.querySelector("a").setAttribute("data-edited", ""); // holds back refreshes
 });
 
 board.addEventListener("dragover", (event) => {
@@ -82,7 +82,8 @@ board.addEventListener("dragend", () => {
   if (!dragged) return;
   const dropped = "dropped" in dragged.dataset;
   dragged.classList.remove("dragged");
-  for (const name of ["data-edited", "data-dropped"]) dragged.removeAttribute(name);
+  dragged.removeAttribute("data-dropped");
+  dragged.querySelector("a").removeAttribute("data-edited"); // the card's own mark is its move's
   if (dropped) save(dragged);
   else refreshAll();
   dragged = null;
