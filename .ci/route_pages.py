@@ -18,9 +18,6 @@ LIMITS = {
     "maximum": "at most {}",
     "exclusiveMinimum": "more than {}",
     "exclusiveMaximum": "less than {}",
-    # Pydantic keeps its own names for the bounds of a parameter that has a validator.
-    "ge": "at least {}",
-    "le": "at most {}",
     "minLength": "minimum length {}",
     "maxLength": "maximum length {}",
     "minItems": "minimum items {}",

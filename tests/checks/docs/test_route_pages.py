@@ -24,7 +24,7 @@ ADD_ITEM = {
     "description": "Add an item.\n\nReturns 409 `sku_taken` for <b>, or for `<b>`.",
     "security": [{"HTTPBearer": ["products:write"]}, {"HTTPBearer": ["stock:write"]}],
     "parameters": [
-        {"name": "wait", "in": "query", "schema": {"type": "integer", "le": 60, "default": 0}}
+        {"name": "wait", "in": "query", "schema": {"type": "integer", "maximum": 60, "default": 0}}
     ],
     "requestBody": {"required": True, **json_of("NewItem")},
     "responses": {"201": json_of("Item"), "422": {}, "409": {}},

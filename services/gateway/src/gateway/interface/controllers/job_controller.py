@@ -50,12 +50,12 @@ Reader = Annotated[TenantId, Depends(CallerTenant(Scope.JOBS_READ))]
 Writer = Annotated[TenantId, Depends(CallerTenant(Scope.JOBS_WRITE))]
 Wait = Annotated[
     int,
-    BeforeValidator(require_digits),
     Query(
         ge=0,
         le=MAX_WAIT_SECONDS,
         description="Seconds to wait for the job to finish before responding.",
     ),
+    BeforeValidator(require_digits),
 ]
 
 MAX_STREAM_DURATION = timedelta(minutes=10)

@@ -129,7 +129,10 @@ def page_of(page: Page[Any], schema: Callable[[Any], T]) -> PageOf[T]:
 
 
 def require_digits(value: Any) -> Any:
-    """Reject integer spellings that would otherwise parse: ``1_0``, ``5.0``, or with spaces."""
+    """Reject integer spellings that would otherwise parse: ``1_0``, ``5.0``, or with spaces.
+
+    Put it after the bounds in ``Annotated``, or OpenAPI gets ``ge`` instead of ``minimum``.
+    """
     if isinstance(value, str) and not re.fullmatch(r"-?[0-9]+", value):
         raise ValueError("must be an integer written in digits only")
     return value
@@ -137,8 +140,8 @@ def require_digits(value: Any) -> Any:
 
 Limit = Annotated[
     int,
-    BeforeValidator(require_digits),
     Query(ge=1, le=200, description="Maximum number of items on the page."),
+    BeforeValidator(require_digits),
 ]
 Cursor = Annotated[
     str | None, Query(max_length=limits.CURSOR, description="The previous page's `next_cursor`.")

@@ -84,7 +84,7 @@ async def search_knowledge(
     q: Annotated[
         str, Query(max_length=limits.KNOWLEDGE_QUERY, description="A question or words.")
     ] = "",
-    limit: Annotated[int, BeforeValidator(require_digits), Query(ge=1, le=MAX_RESULTS)] = 5,
+    limit: Annotated[int, Query(ge=1, le=MAX_RESULTS), BeforeValidator(require_digits)] = 5,
 ) -> PageOf[KnowledgeHitResponse]:
     """Find the passages that best answer a question, best first, as the agent does."""
     hits = await knowledge.search.search(tenant, q, limit=limit)
