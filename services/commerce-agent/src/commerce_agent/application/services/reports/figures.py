@@ -413,12 +413,7 @@ class TopProductRow:
             " units are subtracted once, on that day. A reversal subtracts the order."
         }
     )
-    sales: Amount = field(
-        metadata={
-            "description": "Their price after discounts. A sale from before release 0.5.0 counts"
-            " before discounts."
-        }
-    )
+    sales: Amount = field(metadata={"description": "Their price after discounts."})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -185,8 +185,7 @@ async def reverse_refund(
 
     It is refused if the restocked units were sold, a later refund ended the order, the order's fees
     have been refunded or used since, the customer was erased, a provider paid a part, or the
-    payment is disputed or reversed. Refunds recorded by release 0.3.0 or earlier cannot be
-    reversed.
+    payment is disputed or reversed. A refund that is not in `recorded_refunds` cannot be reversed.
     """
     caller.require_right(Right.REFUND)
     payment = await payments.reverse_refund(
