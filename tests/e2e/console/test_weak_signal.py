@@ -146,6 +146,32 @@ async def test_replies_wait_for_the_connection_and_for_a_new_session(stack, brow
     assert sent == ["satu", "dua", "dua", "tiga!"]
 
 
+async def test_a_reply_does_not_overtake_one_that_another_tab_has_left(stack, browser):
+    shop, email, _ = await a_waiting_chat(stack, "urut")
+    async with looking(browser, f"{stack.base_url}/console", service_workers="block") as (page, _):
+        await sign_in(page, email)
+        await page.locator(".person").click()
+        # the outbox's timer would otherwise send the first reply by itself, and hide a wrong order
+        await page.add_init_script("window.setInterval = () => 0")
+        await page.reload()
+
+        other_tab = await page.context.new_page()
+        await other_tab.goto(page.url)
+        await other_tab.route("**/messages", lambda route: route.abort())
+        with without_waiting():
+            await other_tab.get_by_label("Write a message").fill("satu")
+            await press(other_tab, "Send")
+        await expect(page.locator("#pending .text")).to_have_text(["satu"])
+        await other_tab.close()
+
+        await page.get_by_label("Write a message").fill("dua")
+        await press(page, "Send")
+        await expect(page.locator(".row.by-staff").last).to_contain_text("dua")
+
+    sent = [send["body"] for send in await staff_sends(stack, shop)]
+    assert sent == ["satu", "dua"]
+
+
 async def test_a_control_that_saves_itself_does_so_when_the_connection_returns(stack, browser):
     shop = await stack.a_shop("simpan")
     email = await stack.hire(shop.id, name="Sari")
