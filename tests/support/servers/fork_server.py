@@ -401,7 +401,7 @@ def _child(server: int, question: dict[str, Any]) -> None:
         os.close(file)
     if len(question["files"]) == 2:  # errors go with the output
         os.dup2(1, 2)
-    sys.stdout.reconfigure(line_buffering=True)  # type: ignore[union-attr]
+    sys.stdout.reconfigure(line_buffering=True)
     os.environ.clear()
     os.environ.update({PATH_VARIABLE: ""} | question["env"])  # never the developer's own .env
     random.seed()
@@ -440,9 +440,9 @@ def _run_up(arguments: Sequence[str]) -> None:
             files = [os.devnull, str(service.log)]
             question = {"module": service._module, "env": service._environment, "files": files}
             forked = ForkedService(service.name, server.ask(question), server)
-            service._process = ForkedPopen(forked)  # type: ignore[assignment]
+            service._process = ForkedPopen(forked)
 
-        ServiceProcess._spawn = fork  # type: ignore[assignment]
+        ServiceProcess._spawn = fork
         _show_command_line("ai-platform", "up", *arguments)
         _run_command(["up", *arguments])
 
