@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
-from bench.report import Row, row
+from bench.report import Row, invariant
 from tests.support.servers.postgres import TestDatabase
 
 
@@ -17,5 +17,5 @@ async def audited(name: str, database: TestDatabase, *, drained: bool) -> Row:
     async with database.admin() as connection:
         broken = await audit_database(connection, settled=drained, bounds=bounds)
     worst = sorted({violation.rule for violation in broken})
-    note = f"FAILED RUN: {', '.join(worst)}" if broken else "the auditor found nothing"
-    return row(f"{name}.violations", [len(broken)], goal=0, better="lower", note=note)
+    note = ", ".join(worst) if broken else "the auditor found nothing"
+    return invariant(f"{name}.violations", len(broken), note=note)

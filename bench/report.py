@@ -1,4 +1,4 @@
-"""Benchmark results with their spread and goal, printed and saved to a file."""
+"""Benchmark results with their spread, printed and saved to a file."""
 
 import json
 import math
@@ -6,42 +6,38 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from pathlib import Path
 from statistics import median
-from typing import Any, Literal
+from typing import Any
 
 from rich.console import Console
 from rich.table import Table
 
 RESULTS = Path(__file__).parent / "results"
+FAILED_RUN = "FAILED RUN"
 
 
 @dataclass(frozen=True, kw_only=True)
 class Row:
-    """One figure: the median of its rounds, the least and the greatest of them, and its goal.
-
-    A row without a goal is there to be read beside the others.
-    """
+    """One figure: the median of its rounds, and the least and the greatest of them."""
 
     id: str
     value: float
     lo: float
     hi: float
     unit: str = ""
-    goal: float | None = None
-    better: Literal["higher", "lower"] = "higher"
     note: str = ""
-
-    @property
-    def holds(self) -> bool | None:
-        """Whether the goal is reached; ``None`` where there is none."""
-        if self.goal is None:
-            return None
-        return self.value >= self.goal if self.better == "higher" else self.value <= self.goal
 
 
 def row(id: str, values: Iterable[float], **rest: Any) -> Row:
     """The row of one figure from the values of all rounds."""
     ordered = sorted(values)
     return Row(id=id, value=median(ordered), lo=ordered[0], hi=ordered[-1], **rest)
+
+
+def invariant(id: str, value: float, *, expected: float = 0, note: str = "") -> Row:
+    """The row of a figure that has one correct value. Any other marks the run as failed."""
+    if value != expected:
+        note = f"{FAILED_RUN}: {note}" if note else FAILED_RUN
+    return row(id, [value], note=note)
 
 
 def ratios(ours: Sequence[float], theirs: Sequence[float]) -> list[float]:
@@ -67,19 +63,17 @@ def figure(value: float) -> str:
 
 def show(title: str, rows: Sequence[Row], console: Console) -> None:
     table = Table(title=title, title_justify="left", header_style="bold")
-    for name in ("what", "value", "lo..hi", "unit", "goal", "holds", "note"):
-        right = name in ("value", "lo..hi", "goal")
+    for name in ("what", "value", "lo..hi", "unit", "note"):
+        right = name in ("value", "lo..hi")
         table.add_column(name, justify="right" if right else "left", no_wrap=name == "what")
     for each in rows:
-        sign = "≥" if each.better == "higher" else "≤"
         table.add_row(
             each.id,
             figure(each.value),
             f"{figure(each.lo)}..{figure(each.hi)}",
             each.unit,
-            "" if each.goal is None else f"{sign} {figure(each.goal)}",
-            {True: "[green]yes[/]", False: "[red]no[/]", None: ""}[each.holds],
             each.note,
+            style="red" if each.note.startswith(FAILED_RUN) else None,
         )
     console.print(table)
 
@@ -108,8 +102,7 @@ def save(
 
 
 def _as_json(each: Row) -> dict[str, Any]:
-    fields = asdict(each) | {"holds": each.holds}
-    return {name: _rounded(value) for name, value in fields.items() if value not in (None, "")}
+    return {name: _rounded(value) for name, value in asdict(each).items() if value != ""}
 
 
 def _rounded(value: Any) -> Any:

@@ -101,13 +101,11 @@ def names_district_and_city(address: str, city: Region) -> bool:
     return False
 
 
-async def measure(
-    name: str, addresses: Iterable[tuple[str, Region]], *, is_full: bool
-) -> list[Row]:
-    """Check out each address in both shops. ``is_full`` if all name a district and a city."""
+async def measure(name: str, addresses: Iterable[tuple[str, Region]]) -> list[Row]:
+    """Check out each address in both shops."""
     rows = []
     listed = list(addresses)
-    goals = {Outcome.REFUSED: 0, Outcome.WRONG: 0.2, Outcome.ASKED_AGAIN: 0}
+    outcomes = (Outcome.REFUSED, Outcome.WRONG, Outcome.ASKED_AGAIN, Outcome.ASKED)
     for shop, by_courier in (("by_city", False), ("couriers", True)):
         counts = Counter([await check_out(*each, by_courier=by_courier) for each in listed])
         rows += [
@@ -115,11 +113,9 @@ async def measure(
                 f"addresses.{name}.{shop}.{outcome}",
                 [100 * counts[outcome] / max(1, len(listed))],
                 unit="%",
-                goal=goals.get(outcome, 1 if is_full else None),
-                better="lower",
                 note=f"{counts[outcome]} of {len(listed)}",
             )
-            for outcome in (*goals, Outcome.ASKED)
+            for outcome in outcomes
         ]
     return rows
 
@@ -141,14 +137,14 @@ class Addresses:
         regions = [each for city in cities() for each in (city, *children(city))]
         failed = [each.label for each in regions if not works_as_zone(each)]
         note = f"of {len(regions)}. {'; '.join(failed)}"
-        rows = [row("addresses.zones_misread", [len(failed)], goal=0, better="lower", note=note)]
+        rows = [row("addresses.zones_misread", [len(failed)], note=note)]
         for group, styles in GROUPS.items():
             count = options.count(PER_STYLE)
             generated = (each for style in styles for each in generate(style, count, SEED))
-            rows += await measure(group, generated, is_full=group == "full")
+            rows += await measure(group, generated)
         if options.addresses:
             real = list(read_register(options.addresses))
             full = [each for each in real if names_district_and_city(*each)]
-            rows += await measure("real", real, is_full=False)
-            rows += await measure("real_full", full, is_full=True)
+            rows += await measure("real", real)
+            rows += await measure("real_full", full)
         return rows

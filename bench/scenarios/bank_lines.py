@@ -57,10 +57,9 @@ class BankLines:
             f"{size} lines {step} {median(taken):.2f} s" for (step, size), taken in times.items()
         )
         return [
-            row(f"bank-lines.{step}", ratios(times[step, large], times[step, small]),
-                goal=12, better="lower")
+            row(f"bank-lines.{step}", ratios(times[step, large], times[step, small]))
             for step in _STEPS
-        ]  # fmt: skip
+        ]
 
 
 async def _measure(db: TestDatabase, database: Database, size: int) -> dict[str, float]:

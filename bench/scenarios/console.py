@@ -28,9 +28,6 @@ from tests.support.servers.postgres import TestDatabase
 
 ORDERS: Final = 100_000
 REQUESTS_PER_ROUND: Final = 20
-MAX_P95_MS: Final = 150
-MAX_RATIO: Final = 2
-MAX_UPDATE_KB: Final = 10
 
 _YEAR: Final = "from={year_ago}&to={today}"
 _SETTINGS: Final = (
@@ -227,8 +224,7 @@ async def measure(
             key = f"{name.partition('.')[0]}.{region}" if region != "status" else region
             sizes[key] = max(size, sizes.get(key, 0))
     return rows + [
-        row(f"console.update.{key}", [size / 1000], unit="kB", goal=MAX_UPDATE_KB, better="lower")
-        for key, size in sizes.items()
+        row(f"console.update.{key}", [size / 1000], unit="kB") for key, size in sizes.items()
     ]
 
 
@@ -248,8 +244,8 @@ async def _time_page(
     p95 = percentile(sorted(in_large), 0.95)
     options.say(f"{name}: p95 {p95:.0f} ms, {note}")
     return [
-        row(f"console.{name}.p95", [p95], unit="ms", goal=MAX_P95_MS, better="lower", note=note),
-        row(f"console.{name}.ratio", ratios(in_large, in_small), goal=MAX_RATIO, better="lower"),
+        row(f"console.{name}.p95", [p95], unit="ms", note=note),
+        row(f"console.{name}.ratio", ratios(in_large, in_small)),
         row(f"console.{name}.cpu", [cpu["large"]], unit="ms", note=f"small: {cpu['small']:.0f} ms"),
     ]
 

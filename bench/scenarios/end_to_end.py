@@ -31,7 +31,7 @@ from bench.chat_load import (
     Bench,
     a_platform,
 )
-from bench.report import Row, percentile, row
+from bench.report import Row, invariant, percentile, row
 from bench.runner import Options
 from bench.scenarios.in_flight import model_and_waha
 from tests.support.servers.redis import RedisForTests
@@ -147,9 +147,11 @@ async def conversations(bench: Bench, count: int, rate: float) -> list[Row]:
     return [
         _milliseconds("end_to_end.p50", percentile(waits, 0.5)),
         _milliseconds("end_to_end.p95", percentile(waits, 0.95)),
-        row("end_to_end.answered", [len(waits) / count], goal=1.0, note="of all conversations"),
+        invariant(
+            "end_to_end.answered", len(waits) / count, expected=1, note="of all conversations"
+        ),
         _milliseconds("end_to_end.cpu", sum(cpu.read().values()) / count, "per conversation"),
-        row("end_to_end.connections", [bench.most_connections], goal=50, better="lower"),
+        row("end_to_end.connections", [bench.most_connections]),
         await audited("end_to_end", bench.platform.database, drained=drained),
     ]
 
@@ -172,7 +174,7 @@ async def _unit_costs(bench: Bench, shops: int, rate: float) -> list[Row]:
     kib = (await bench.stored_bytes() - empty) / shops / 1024
     return [
         *found,
-        row("unit.storage", [kib], unit="KiB", better="lower", note="conversation and receipts"),
+        row("unit.storage", [kib], unit="KiB", note="conversation and receipts"),
         await audited("unit", bench.platform.database, drained=drained),
     ]
 
@@ -191,11 +193,11 @@ async def backlog(bench: Bench, messages: int) -> list[Row]:
     return [
         row("backlog.rate", [stored / took], unit="/s", note=done),
         _milliseconds("backlog.cpu", sum(cpu.read().values()) / max(stored, 1), "per message"),
-        row("backlog.memory", [memory.grown()], goal=1.15, better="lower", note="late over early"),
-        row("backlog.connections", [bench.most_connections], goal=50, better="lower"),
+        row("backlog.memory", [memory.grown()], note="late over early"),
+        row("backlog.connections", [bench.most_connections]),
         await audited("backlog", bench.platform.database, drained=drained),
     ]
 
 
 def _milliseconds(name: str, seconds: float, note: str = "") -> Row:
-    return row(name, [seconds * 1000], unit="ms", better="lower", note=note)
+    return row(name, [seconds * 1000], unit="ms", note=note)

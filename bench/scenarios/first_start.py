@@ -22,8 +22,6 @@ from bench.scenarios.release import RELEASE, compared, unpack
 from tests.support.servers.up import NO_DELAYS, READY, Up
 
 COMMITS = {"ours": "HEAD", "theirs": RELEASE}
-GOALS = {"answered": 0.5}
-"""For the ratios to the release's figures."""
 _START_TIMEOUT_SECONDS = 300.0
 _ENVIRONMENT = {
     **NO_DELAYS,
@@ -49,9 +47,7 @@ class FirstStart:
         return [
             each
             for name, sides in seen.items()
-            for each in compared(
-                f"{self.name}.{name}", sides["ours"], sides["theirs"], "s", GOALS.get(name)
-            )
+            for each in compared(f"{self.name}.{name}", sides["ours"], sides["theirs"], "s")
         ]
 
 

@@ -71,7 +71,7 @@ class Images:
                         results.append((kind, expected, [product.name for product in shown]))
                     p95 = percentile(sorted(seconds), 0.95)
                     found += accuracy(shop, results)
-                    found.append(row(f"images.{shop}.p95", [p95], unit="s", goal=2, better="lower"))
+                    found.append(row(f"images.{shop}.p95", [p95], unit="s"))
         options.notes[self.name] = (
             f"{options.count(PHOTOS):,} photos in the plain shop; one image at a time, one round"
         )
@@ -131,11 +131,9 @@ def accuracy(shop: str, results: Sequence[tuple[str, set[str], list[str]]]) -> l
         figure = partial(row, unit="%", note=f"of {len(pairs)} images")
         if wanted := sum(len(expected) for expected, _ in pairs):
             right = sum(len(expected & set(names[: len(expected)])) for expected, names in pairs)
-            goal = 95 if kind == "screenshot" else None
-            found.append(figure(f"images.{shop}.{kind}.first", [100 * right / wanted], goal=goal))
+            found.append(figure(f"images.{shop}.{kind}.first", [100 * right / wanted]))
         wrong = 100 * sum(not expected.issuperset(names) for expected, names in pairs) / len(pairs)
-        goal = None if wanted else 2
-        found.append(figure(f"images.{shop}.{kind}.wrong", [wrong], goal=goal, better="lower"))
+        found.append(figure(f"images.{shop}.{kind}.wrong", [wrong]))
     return found
 
 

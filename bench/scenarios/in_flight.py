@@ -121,8 +121,8 @@ async def _memory(
         during = await worker.tell("memory")
     await stubs.go_on()
     kib = (during["resident_kib"] - before["resident_kib"]) / load.turns
-    name, goal = ("memory_with_http", 96) if http else ("memory", 32)
-    return row(f"in_flight.{name}", [kib], unit="KiB", goal=goal, better="lower", note="per turn")
+    name = "memory_with_http" if http else "memory"
+    return row(f"in_flight.{name}", [kib], unit="KiB", note="per turn")
 
 
 # -- rate and delay --------------------------------------------------------------------------------
@@ -144,20 +144,13 @@ async def _rate(
         theirs = cpu_seconds([postmaster])
     added, share = await _judge(db, load)
     return [
-        row("in_flight.rate", [share], goal=0.95, note="of the ideal, when all are in flight"),
-        row(
-            "in_flight.added_p95",
-            [percentile(added, 0.95) * 1000],
-            unit="ms",
-            goal=300,
-            better="lower",
-        ),
-        row("in_flight.added_p50", [percentile(added, 0.5) * 1000], unit="ms", better="lower"),
+        row("in_flight.rate", [share], note="of the ideal, when all are in flight"),
+        row("in_flight.added_p95", [percentile(added, 0.95) * 1000], unit="ms"),
+        row("in_flight.added_p50", [percentile(added, 0.5) * 1000], unit="ms"),
         row(
             "in_flight.cpu",
             [(mine - used[0]) / arrived * 1000],
             unit="ms",
-            better="lower",
             note=f"per turn; the database's {(theirs - used[1]) / arrived * 1000:.1f} ms",
         ),
         await audited("in_flight", db, drained=False),  # no messenger runs

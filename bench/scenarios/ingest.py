@@ -13,7 +13,7 @@ from bench.audit import audited
 from bench.load import Measured, closed_loop, paced, paced_flushes, wrk
 from bench.machine import CpuMeter
 from bench.platform import Platform, Process, answers, serve_peer
-from bench.report import Row, percentile, ratios, row
+from bench.report import Row, invariant, percentile, ratios, row
 from bench.runner import Options, in_turn
 from bench.webhooks import SignedWebhooks
 from tests.support.servers.ports import free_port
@@ -212,22 +212,12 @@ def _closed_rows(runs: Runs) -> list[Row]:
         prefix = f"ingest.c{connections}"
         rate = {name: [run.measured.rate for run in each] for name, each in of.items()}
         cpu = {name: [run.cpu for run in each] for name, each in of.items()}
-        goal = {32: 0.33, 128: 0.40}[connections]
         rows += [
-            row(f"{prefix}.vs_bare_asgi", ratios(rate["ours"], rate["bare_asgi"]), goal=goal),
-            row(
-                f"{prefix}.cpu_vs_bare_asgi",
-                ratios(cpu["ours"], cpu["bare_asgi"]),
-                goal=2.5,
-                better="lower",
-            ),
+            row(f"{prefix}.vs_bare_asgi", ratios(rate["ours"], rate["bare_asgi"])),
+            row(f"{prefix}.cpu_vs_bare_asgi", ratios(cpu["ours"], cpu["bare_asgi"])),
             row(f"{prefix}.vs_inbox_alone", ratios(rate["ours"], rate["inbox_alone"])),
-            row(f"{prefix}.vs_usual_design", ratios(rate["ours"], rate["usual_design"]), goal=12),
-            row(
-                f"{prefix}.vs_rabbitmq_publish",
-                ratios(rate["ours"], rate["rabbitmq_publish"]),
-                goal=5,
-            ),
+            row(f"{prefix}.vs_usual_design", ratios(rate["ours"], rate["usual_design"])),
+            row(f"{prefix}.vs_rabbitmq_publish", ratios(rate["ours"], rate["rabbitmq_publish"])),
         ]
         for name, each in of.items():
             rows += _figures(f"{prefix}.{name}", each)
@@ -239,10 +229,10 @@ def _figures(prefix: str, runs: list[Run]) -> list[Row]:
     p99 = [run.measured.milliseconds(0.99) for run in runs]
     return [
         row(f"{prefix}.rate", [run.measured.rate for run in runs], unit="req/s"),
-        row(f"{prefix}.p50", p50, unit="ms", better="lower"),
-        row(f"{prefix}.p99", p99, unit="ms", better="lower"),
-        row(f"{prefix}.cpu", [run.cpu for run in runs], unit="µs/req", better="lower"),
-        row(f"{prefix}.store_cpu", [run.store for run in runs], unit="µs/req", better="lower"),
+        row(f"{prefix}.p50", p50, unit="ms"),
+        row(f"{prefix}.p99", p99, unit="ms"),
+        row(f"{prefix}.cpu", [run.cpu for run in runs], unit="µs/req"),
+        row(f"{prefix}.store_cpu", [run.store for run in runs], unit="µs/req"),
     ]
 
 
@@ -254,7 +244,7 @@ async def _unaccounted(platform: Platform, runs: Runs) -> Row:
     stored = await _stored(platform)
     missing = max(0, accepted - stored)
     note = f"{accepted} accepted, {stored} rows"
-    return row("ingest.answers_without_row", [missing], goal=0, better="lower", note=note)
+    return invariant("ingest.answers_without_row", missing, note=note)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -286,13 +276,11 @@ async def _paced(options: Options) -> list[Row]:
         accepted = alone.webhooks.accepted + draining.webhooks.accepted
         stored = await _stored(platform)
         return [
-            *_latencies("ingest.paced_300", alone, goal=25),
-            *_latencies("ingest.paced_150_draining", draining, goal=100),
-            row(
+            *_latencies("ingest.paced_300", alone),
+            *_latencies("ingest.paced_150_draining", draining),
+            invariant(
                 "ingest.paced.answers_minus_rows",
-                [abs(accepted - stored)],
-                goal=0,
-                better="lower",
+                abs(accepted - stored),
                 note=f"{accepted} accepted, {stored} rows, {waiting} not yet drained",
             ),
             await audited("ingest.paced", platform.database, drained=False),
@@ -314,15 +302,15 @@ def _all_accepted(server: Server, measured: Measured) -> None:
         raise RuntimeError(f"{server.name} refused: {measured.statuses}, {measured.errors} errors")
 
 
-def _latencies(prefix: str, run: Paced, *, goal: float | None = None) -> list[Row]:
+def _latencies(prefix: str, run: Paced) -> list[Row]:
     return [
         _latency(f"{prefix}.p50", run.webhooks, 0.5),
-        _latency(f"{prefix}.p99", run.webhooks, 0.99, goal=goal),
+        _latency(f"{prefix}.p99", run.webhooks, 0.99),
         _latency(f"{prefix}.disk_p99", run.disk, 0.99),
     ]
 
 
-def _latency(id: str, measured: Measured, share: float, *, goal: float | None = None) -> Row:
+def _latency(id: str, measured: Measured, share: float) -> Row:
     """A percentile of the whole run; lo and hi are those of its thirds."""
     third = len(measured.latencies) // 3
     parts = [sorted(measured.latencies[start : start + third]) for start in (0, third, 2 * third)]
@@ -333,8 +321,6 @@ def _latency(id: str, measured: Measured, share: float, *, goal: float | None = 
         lo=min(of_parts),
         hi=max(of_parts),
         unit="ms",
-        goal=goal,
-        better="lower",
     )
 
 

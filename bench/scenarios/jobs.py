@@ -23,7 +23,7 @@ from bench.machine import CpuMeter
 from bench.peers.bare_model import MAX_TOKENS, MODEL
 from bench.peers.stubs import ANSWER
 from bench.platform import Platform, Process, python_path, serve_peer
-from bench.report import Row, ratios, row
+from bench.report import Row, invariant, ratios, row
 from bench.runner import Options, in_turn
 from bench.scenarios.in_flight import model_and_waha
 from shared.kernel.ids import new_id
@@ -143,7 +143,7 @@ class Jobs:
         load = ", ".join(f"{each:.1f}" for each in os.getloadavg())
         options.notes[self.name] = f"{CLIENTS} clients; load average at the end {load}."
         return [
-            row("jobs.vs_floor_rate", _rate_ratios(runs, "floor"), goal=0.9),
+            row("jobs.vs_floor_rate", _rate_ratios(runs, "floor")),
             row("jobs.vs_celery_rate", _rate_ratios(runs, "celery")),
             _without_result(runs),
             *violations,
@@ -164,7 +164,7 @@ def _rate_ratios(runs: Runs, peer: str) -> list[float]:
 def _without_result(runs: Runs) -> Row:
     missing = sum(run.without_result for each in runs.values() for run in each)
     note = "ours: answers less jobs with a result in the database"
-    return row("jobs.answers_without_result", [abs(missing)], goal=0, better="lower", note=note)
+    return invariant("jobs.answers_without_result", abs(missing), note=note)
 
 
 def _call_rows(calls: Mapping[str, Sequence[float]]) -> list[Row]:
@@ -174,14 +174,9 @@ def _call_rows(calls: Mapping[str, Sequence[float]]) -> list[Row]:
             "jobs.resilience_cpu_ms",
             beyond,
             unit="ms",
-            goal=0.3,
-            better="lower",
             note="ours less the same coroutine of the same model",
         ),
-        *(
-            row(f"jobs.call.{name}.cpu", each, unit="ms", better="lower")
-            for name, each in calls.items()
-        ),
+        *(row(f"jobs.call.{name}.cpu", each, unit="ms") for name, each in calls.items()),
     ]
 
 
@@ -197,10 +192,10 @@ def _figures(name: str, runs: Runs, client: float) -> list[Row]:
         )
         rows += [
             row(f"{at}.rate", [run.measured.rate for run in each], unit="jobs/s"),
-            row(f"{at}.added_p50", [run.added_p50 for run in each], unit="ms", better="lower"),
-            row(f"{at}.added_p99", [run.added_p99 for run in each], unit="ms", better="lower"),
-            row(f"{at}.cpu", cpu, unit="ms/job", better="lower", note=parts),
-            row(f"{at}.refused", [run.refused for run in each], better="lower", note="told 503"),
+            row(f"{at}.added_p50", [run.added_p50 for run in each], unit="ms"),
+            row(f"{at}.added_p99", [run.added_p99 for run in each], unit="ms"),
+            row(f"{at}.cpu", cpu, unit="ms/job", note=parts),
+            row(f"{at}.refused", [run.refused for run in each], note="told 503"),
         ]
     return rows
 

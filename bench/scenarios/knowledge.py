@@ -60,9 +60,7 @@ class Knowledge:
                     search = await _search(database, tenant, embedder)
                     await db.execute("VACUUM ANALYZE")
                     p95 = [await _p95(search, tenant, questions) for _ in range(options.rounds)]
-                    found.append(
-                        row(f"knowledge.{name}.p95", p95, unit="ms", goal=30, better="lower")
-                    )
+                    found.append(row(f"knowledge.{name}.p95", p95, unit="ms"))
         options.notes[self.name] = (
             f"{len(questions)} questions, one at a time, on {count:,} passages "
             f"({'FacQA, repeated' if options.facqa else 'generated'}); without the embedding call"
@@ -88,7 +86,7 @@ async def _recall(database: Database, tenant: TenantId, questions: Questions) ->
             ]
             first, top3 = (100 * sum(any(r[:n]) for r in results) / len(results) for n in (1, 3))
             found.append(row(f"knowledge.{name}.top1", [first], unit="%"))
-            found.append(row(f"knowledge.{name}.top3", [top3], unit="%", goal=87))
+            found.append(row(f"knowledge.{name}.top3", [top3], unit="%"))
     return found
 
 

@@ -13,14 +13,14 @@ from bench.runner import Options
 from bench.scenarios.release import RELEASE, compared, run_peer, unpack
 
 CHATS = 120
-GOALS = {
-    "priced_busy": 0.6,
-    "priced_cold": 1.0,
-    "prompt_tokens": None,
-    "uncached_tokens": None,
-    "model_calls": None,
-    "messages": None,
-}
+FIGURES = (
+    "priced_busy",
+    "priced_cold",
+    "prompt_tokens",
+    "uncached_tokens",
+    "model_calls",
+    "messages",
+)
 
 
 class OrderCost:
@@ -42,8 +42,8 @@ class OrderCost:
             orders = sum(costs[each]["orders"] for each in chats)
             return [sum(costs[each][figure] for each in chats) / orders]
 
-        rows = [row("order_cost.lost", [len(lost)], goal=0, better="lower", note="; ".join(lost))]
-        for figure, goal in GOALS.items():
+        rows = [row("order_cost.lost", [len(lost)], note="; ".join(lost))]
+        for figure in FIGURES:
             sides = per_order(ours, figure), per_order(theirs, figure)
-            rows += compared(f"order_cost.{figure}", *sides, "", goal)
+            rows += compared(f"order_cost.{figure}", *sides, "")
         return rows

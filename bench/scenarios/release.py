@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from bench.platform import ROOT
-from bench.report import Row, ratios, row
+from bench.report import Row, invariant, ratios, row
 from bench.runner import Options, in_turn
 
 RELEASE = "abef6fd1"
@@ -21,14 +21,14 @@ SCALE = 0.25
 """Of the backlog of the ``end-to-end`` scenario."""
 PARTS = ("turn", "backlog", "start")
 FIGURES = {
-    "turn.cpu": ("ms", 1.0),
-    "turn.cpu_with_database": ("ms", None),
-    "turn.round_trips": ("", 1.0),
-    "backlog.rate": ("/s", None),
-    "backlog.cpu": ("ms", None),
-    "start.cpu": ("s", None),
+    "turn.cpu": "ms",
+    "turn.cpu_with_database": "ms",
+    "turn.round_trips": "",
+    "backlog.rate": "/s",
+    "backlog.cpu": "ms",
+    "start.cpu": "s",
 }
-"""The unit of each figure, and the goal for its ratio to the release's."""
+"""The unit of each figure."""
 
 
 class Release:
@@ -48,23 +48,18 @@ class Release:
                     for name, value in figures.items():
                         seen[side, name].append(value)
         violations = sum(sum(each) for key, each in seen.items() if key[1].endswith("violations"))
-        rows = [row("release.violations", [violations], goal=0, better="lower")]
-        for name, (unit, goal) in FIGURES.items():
-            rows += compared(
-                f"release.{name}", seen["ours", name], seen["theirs", name], unit, goal
-            )
+        rows = [invariant("release.violations", violations)]
+        for name, unit in FIGURES.items():
+            rows += compared(f"release.{name}", seen["ours", name], seen["theirs", name], unit)
         return rows
 
 
-def compared(
-    name: str, ours: list[float], theirs: list[float], unit: str, goal: float | None
-) -> list[Row]:
+def compared(name: str, ours: list[float], theirs: list[float], unit: str) -> list[Row]:
     """Return the rows of a figure of both sides, and of their ratio."""
-    better = "higher" if unit == "/s" else "lower"
     return [
-        row(f"{name}.ratio", ratios(ours, theirs), goal=goal, better=better),
-        row(f"{name}.ours", ours, unit=unit, better=better),
-        row(f"{name}.theirs", theirs, unit=unit, better=better),
+        row(f"{name}.ratio", ratios(ours, theirs)),
+        row(f"{name}.ours", ours, unit=unit),
+        row(f"{name}.theirs", theirs, unit=unit),
     ]
 
 

@@ -19,8 +19,7 @@ from bench.scenarios.release import RELEASE, compared, environment_of, unpack
 from tests.support.servers.ports import free_port
 
 REQUESTS_PER_ROUND: Final = 5
-GOALS: Final = {"reports.year": 0.2, "reports.more.year": None}
-"""The pages, and the goal for their time as a share of the release's."""
+REPORT_PAGES: Final = ("reports.year", "reports.more.year")
 
 
 class Reports:
@@ -33,7 +32,9 @@ class Reports:
             open_shop(options.folder / "large", orders, options) as ours,
             _release_beside(ours, options.folder) as theirs,
         ):
-            return [row for name in GOALS for row in await _compare(name, ours, theirs, options)]
+            return [
+                row for name in REPORT_PAGES for row in await _compare(name, ours, theirs, options)
+            ]
 
 
 @asynccontextmanager
@@ -69,4 +70,4 @@ async def _compare(name: str, ours: Browser, theirs: Browser, options: Options) 
         ]
         our_medians.append(median(our for our, _ in pairs))
         their_medians.append(median(their for _, their in pairs))
-    return compared(name, our_medians, their_medians, "ms", GOALS[name])
+    return compared(name, our_medians, their_medians, "ms")

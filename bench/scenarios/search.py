@@ -95,7 +95,7 @@ async def _recall(database: Database, listings: Sequence[Listing], options: Opti
             if not hit and part == "tuned":
                 options.say(f"{kind}: {query!r} misses {listing.name!r}".replace("[", r"\["))
     return [
-        row(name, [100 * sum(each) / len(each)], unit="%", goal=98, note=f"of {len(each)}")
+        row(name, [100 * sum(each) / len(each)], unit="%", note=f"of {len(each)}")
         for name, each in sorted(hits.items())
     ]
 

@@ -37,10 +37,9 @@ class Storefront:
             f"{page} {median(times[page, large]) * 1000:.0f} ms" for page in _PAGES
         )
         return [
-            row(f"storefront.{page}", ratios(times[page, large], times[page, small]),
-                goal=1.5, better="lower")
+            row(f"storefront.{page}", ratios(times[page, large], times[page, small]))
             for page in _PAGES
-        ]  # fmt: skip
+        ]
 
 
 async def _measure(db: TestDatabase, path: str, ids: dict[int, list[str]]) -> dict[int, float]:

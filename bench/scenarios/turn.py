@@ -134,18 +134,17 @@ class _Bench:
                 by_stage[name].append((_median(stages.cpu[name]), _median(stages.wall[name])))
         both = [mine + theirs for mine, theirs in zip(whole, database, strict=True)]
         return [
-            row("turn.statements", [sent.statements], better="lower"),
-            row("turn.commits", [sent.commits], better="lower"),
-            row("turn.round_trips", [sent.round_trips], goal=18, better="lower"),
-            row("turn.cpu", whole, unit="ms", better="lower", note="the worker's"),
-            row("turn.cpu_with_database", both, unit="ms", better="lower"),
-            row("turn.cpu_over_plain_loop", added, unit="ms", better="lower"),
+            row("turn.statements", [sent.statements]),
+            row("turn.commits", [sent.commits]),
+            row("turn.round_trips", [sent.round_trips]),
+            row("turn.cpu", whole, unit="ms", note="the worker's"),
+            row("turn.cpu_with_database", both, unit="ms"),
+            row("turn.cpu_over_plain_loop", added, unit="ms"),
             *(
                 row(
                     f"turn.{name}.cpu",
                     [cpu for cpu, _ in pairs],
                     unit="ms",
-                    better="lower",
                     note=f"wall {median(wall for _, wall in pairs):.2f} ms",
                 )
                 for name, pairs in by_stage.items()
