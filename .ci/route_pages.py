@@ -181,8 +181,10 @@ def schema_name(schema: Json) -> str:
 def scopes(operation: Json) -> str:
     if "security" not in operation:
         return "none declared"
-    names = [name for option in operation["security"] for name in option["HTTPBearer"]]
-    return " or ".join(f"`{name}`" for name in names) or "any key or session"
+    options = operation["security"]
+    names = [name for option in options for name in option.get("HTTPBearer", [])]
+    text = " or ".join(f"`{name}`" for name in names) or "any key or session"
+    return f"{text}, or no key in [some cases](index.md)" if {} in options else text
 
 
 def table(subject: str, rows: list[str]) -> str:

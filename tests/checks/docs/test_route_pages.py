@@ -34,6 +34,7 @@ GET_OFFER = {
     "operationId": "get_offer",
     "summary": "Get the offer",
     "description": "Get the offer.",
+    "security": [{"HTTPBearer": ["simulator"]}, {}],
     "responses": {"200": json_of("Item"), "503": {}},
 }
 SCHEMAS = {
@@ -85,6 +86,10 @@ def test_the_index_links_to_a_page_for_each_tag(pages: dict[str, str]) -> None:
 )
 def test_an_operation_is_described(pages: dict[str, str], line: str) -> None:
     assert line in pages["shop-items.md"].splitlines()
+
+
+def test_an_optional_key_is_described(pages: dict[str, str]) -> None:
+    assert "**Scope:** `simulator`, or no key in [some cases](index.md)" in pages["offers.md"]
 
 
 def test_a_shared_schema_is_shown_once(pages: dict[str, str]) -> None:

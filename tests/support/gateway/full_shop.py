@@ -551,6 +551,11 @@ async def operations(http: httpx2.AsyncClient) -> list[tuple[str, str, dict[str,
     ]
 
 
+def always_needs_key(operation: dict[str, Any]) -> bool:
+    """False for public routes, and for the simulator's, which test_simulator.py covers."""
+    return "security" in operation and {} not in operation["security"]
+
+
 def body_for(path: str) -> Any:
     for ending, body in BODIES.items():
         if path.endswith(ending):

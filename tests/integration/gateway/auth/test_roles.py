@@ -13,7 +13,13 @@ from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import ROLE_SCOPES
 from shared.kernel.ids import new_id
 from tests.support.gateway.app import Shop, a_key, a_member
-from tests.support.gateway.full_shop import a_full_shop, body_for, digest, operations
+from tests.support.gateway.full_shop import (
+    a_full_shop,
+    always_needs_key,
+    body_for,
+    digest,
+    operations,
+)
 from tests.support.servers.postgres import TestDatabase
 
 GUIDE = Path(__file__).parents[4] / "docs" / "api.md"
@@ -57,7 +63,7 @@ def _covered(scope: Scope, scopes: frozenset[Scope], everything: bool) -> bool:
 
 
 def keyed(found: list[tuple[str, str, dict[str, Any]]]) -> Iterator[tuple[str, str, Any]]:
-    return ((method, path, each) for method, path, each in found if each.get("security"))
+    return ((method, path, each) for method, path, each in found if always_needs_key(each))
 
 
 @pytest.mark.parametrize("role", ROLES)

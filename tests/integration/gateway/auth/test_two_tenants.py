@@ -10,7 +10,13 @@ import pytest
 import pytest_asyncio
 
 from tests.support.gateway.app import Shop, a_key, a_member
-from tests.support.gateway.full_shop import a_full_shop, body_for, digest, operations
+from tests.support.gateway.full_shop import (
+    a_full_shop,
+    always_needs_key,
+    body_for,
+    digest,
+    operations,
+)
 from tests.support.servers.postgres import TestDatabase
 
 
@@ -70,7 +76,7 @@ async def test_their_things_cannot_be_named_in_a_body_or_a_query(
     named = set()
     document = (await http.get("/openapi.json")).json()
     for method, path, operation in await operations(http):
-        if not operation.get("security") or path == "/v1/stream":
+        if not always_needs_key(operation) or path == "/v1/stream":
             continue
         fields = dict(ids_in(operation, document))
         url = path.format(tenant_id=mine.id, occasion="order.paid", language="id", **own)

@@ -420,6 +420,22 @@ async def test_from_elsewhere_a_key_of_the_shop_is_needed(
         assert shop.slug not in page.text
 
 
+async def test_openapi_says_what_the_routes_need(http: httpx2.AsyncClient) -> None:
+    paths = (await http.get("/openapi.json")).json()["paths"]
+    operations = [
+        operation
+        for path, methods in paths.items()
+        for operation in methods.values()
+        if path.startswith("/simulator/")
+    ]
+    assert operations
+    for operation in operations:
+        assert operation["security"] == [{"HTTPBearer": ["simulator"]}, {}]
+        assert {"401", "403", "404"} <= operation["responses"].keys()
+        parameters = [parameter["name"] for parameter in operation.get("parameters", [])]
+        assert "Idempotency-Key" not in parameters
+
+
 async def test_a_slug_that_looks_like_another_shops_id_leads_to_nobody_elses(
     gateway_db: TestDatabase, shop: Shop
 ) -> None:

@@ -20,6 +20,12 @@ DESCRIPTION = """\
 `Authorization: Bearer …`. It determines the tenant. A tenant in the path (its id or slug) must be
 the same one, or the response is `404`. Each operation lists the scope that it needs.
 
+**The simulator's routes** need the scope `simulator`. An owner's or admin's console cookie also
+works; its writes need the console's `x-form-token` header. No key is needed for a request directly
+from the same machine, if the server listens on loopback and `PUBLIC_BASE_URL` is unset or a
+loopback address. Without `SIMULATOR_ENABLED` they return `404 no_simulator`, except to a console
+cookie of a shop with a test channel.
+
 **Errors** are problem details (RFC 9457) with a stable `code`. Each operation names its specific
 errors. In addition, an unknown id returns `404`, a missing scope `403 scope_missing` and an invalid
 field `422 validation_failed`.
@@ -41,6 +47,9 @@ _KEYS: dict[str, Any] = {
     "scheme": "bearer",
     "bearerFormat": "aip_…",
 }
+_SIMULATOR_PATH: Final = "/simulator/"
+_SIMULATOR_SECURITY: list[dict[str, list[Scope]]] = [{_KEY: [Scope.SIMULATOR]}, {}]
+"""The empty option is OpenAPI's way to say that some requests need no key."""
 _PROBLEM: dict[str, Any] = {
     "type": "object",
     "title": "Problem",
@@ -133,7 +142,7 @@ def _name_operations(document: dict[str, Any], app: FastAPI) -> None:
     """Use route names as operation ids: they become the method names of generated clients."""
     for route in iter_route_contexts(app.routes):
         path = route.path_format or ""
-        prefix = "simulator_" if path.startswith("/simulator/") else ""
+        prefix = "simulator_" if path.startswith(_SIMULATOR_PATH) else ""
         for method, operation in document["paths"].get(path, {}).items():
             if method.upper() in (route.methods or ()):
                 operation["operationId"] = f"{prefix}{route.name}"
@@ -168,6 +177,8 @@ def _completed(
         if (path, method) in scopes:
             required = scopes[path, method]
             operation["security"] = [{_KEY: [scope]} for scope in required] or [{_KEY: []}]
+        elif path.startswith(_SIMULATOR_PATH):
+            operation["security"] = _SIMULATOR_SECURITY
         if description := operation.get("description"):
             operation["summary"] = _summary(description)
         responses = operation["responses"]
@@ -241,7 +252,9 @@ def _common_error_statuses(method: str, operation: dict[str, Any]) -> Iterator[i
     if "422" in operation["responses"]:
         yield 422
     if operation.get("security"):
-        yield from (401, 403, 404, 422)
+        yield from (401, 403, 404)
+    if _is_api_route(operation):
+        yield 422
     if "requestBody" in operation:
         yield from (408, 413)
     if _accepts_idempotency_key(method, operation):
@@ -249,7 +262,12 @@ def _common_error_statuses(method: str, operation: dict[str, Any]) -> Iterator[i
 
 
 def _accepts_idempotency_key(method: str, operation: dict[str, Any]) -> bool:
-    return method == "post" and bool(operation.get("security"))
+    return method == "post" and _is_api_route(operation)
+
+
+def _is_api_route(operation: dict[str, Any]) -> bool:
+    """Check for an `ApiRoute`, which always needs a key. The simulator's routes are not such."""
+    return "security" in operation and {} not in operation["security"]
 
 
 def _operations(document: dict[str, Any]) -> Iterator[tuple[str, str, dict[str, Any]]]:
