@@ -11,7 +11,7 @@ from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.prepare import prepare_database
 from commerce_agent.application.ports.cash_book import CashBookFilter
 from commerce_agent.application.ports.reports import Metric
-from commerce_agent.application.services.reports.figures import SalesRow
+from commerce_agent.application.services.reports.sales_rows import SalesRow
 from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries

@@ -26,7 +26,8 @@ from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
 from commerce_agent.application.ports.cash_book import CashBookFilter
 from commerce_agent.application.ports.reports import Metric
-from commerce_agent.application.services.reports.figures import ChargesRow, GrossProfitRow, SalesRow
+from commerce_agent.application.services.reports.profit_rows import GrossProfitRow
+from commerce_agent.application.services.reports.sales_rows import ChargesRow, SalesRow
 from commerce_agent.domain.value_objects.reports.period import Period
 from commerce_agent.infrastructure.persistence.bank_lines.comparisons import (
     SqlBankComparisonQueries,

@@ -9,7 +9,8 @@ import asyncpg
 import pytest
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
-from commerce_agent.application.services.reports.figures import GrossProfitRow, Sums
+from commerce_agent.application.services.reports.figures import Sums
+from commerce_agent.application.services.reports.profit_rows import GrossProfitRow
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals

@@ -7,7 +7,7 @@ import pytest
 
 from commerce_agent.application.ports.reports import Metric
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.reports.figures import ChargesRow, SalesRow
+from commerce_agent.application.services.reports.sales_rows import ChargesRow, SalesRow
 from commerce_agent.domain.entities.channels.template import (
     TemplateCategory,
     TemplateStatus,

@@ -15,7 +15,7 @@ from commerce_agent.application.queries.conversation_queries import (
     ConversationRow,
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.services.reports.figures import LostSalesRow
+from commerce_agent.application.services.reports.chat_rows import LostSalesRow
 from commerce_agent.application.services.reports.lost_sales import LostReason
 from commerce_agent.application.services.reports.report_service import Reports, ReportService
 from commerce_agent.domain.value_objects.reports.period import BadPeriod, Interval, Period

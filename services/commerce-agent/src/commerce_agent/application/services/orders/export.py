@@ -21,7 +21,8 @@ from commerce_agent.application.queries.order_queries import (
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.queries.tenant_queries import TenantQueries
-from commerce_agent.application.services.reports.figures import Amount, ChargesRow, SalesRow, Sums
+from commerce_agent.application.services.reports.figures import Amount, Sums
+from commerce_agent.application.services.reports.sales_rows import ChargesRow, SalesRow
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment

@@ -1,4 +1,4 @@
-"""A shop's reports for a period. The rows in ``figures`` define every figure."""
+"""A shop's reports for a period. The ``*_rows`` modules define every figure."""
 
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterable, Sequence
@@ -19,33 +19,37 @@ from commerce_agent.application.ports.imports.sheets import (
 from commerce_agent.application.ports.reports import DayTotal, Metric, ReportTotals, UnpaidStage
 from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
-from commerce_agent.application.services.reports.costs import CostsRow, EstimatedCost
-from commerce_agent.application.services.reports.figures import (
-    MONEY_METRICS,
+from commerce_agent.application.services.reports.chat_rows import (
     AiCostRow,
     AiShareRow,
-    Amount,
-    AxisValueRow,
-    ChargesRow,
-    Dollars,
     FunnelRow,
-    GrossProfitRow,
     HandOverRow,
     LostSalesRow,
     MissedSearchRow,
-    PaymentMethodRow,
-    Ranking,
-    RatingRow,
-    RecoveryRow,
     ResponseTimeRow,
+)
+from commerce_agent.application.services.reports.costs import CostsRow, EstimatedCost
+from commerce_agent.application.services.reports.figures import (
+    Amount,
+    Dollars,
+    Ranking,
+    Series,
+    Sums,
+)
+from commerce_agent.application.services.reports.follow_up_rows import RatingRow, RecoveryRow
+from commerce_agent.application.services.reports.product_rows import (
+    AxisValueRow,
     ReturnedProductRow,
     ReturnedVariantRow,
     ReturnReasonRow,
-    SalesRow,
-    Series,
-    Sums,
     TopProductRow,
-    UnpaidSalesRow,
+)
+from commerce_agent.application.services.reports.profit_rows import GrossProfitRow, UnpaidSalesRow
+from commerce_agent.application.services.reports.sales_rows import (
+    MONEY_METRICS,
+    ChargesRow,
+    PaymentMethodRow,
+    SalesRow,
     VoucherRow,
 )
 from commerce_agent.domain.value_objects.ids import ProductId

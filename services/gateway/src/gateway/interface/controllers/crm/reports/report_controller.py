@@ -10,8 +10,14 @@ from fastapi.responses import StreamingResponse
 from pydantic import BaseModel, Field
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
-from commerce_agent.application.services.reports import figures
-from commerce_agent.application.services.reports import figures as bill_figures
+from commerce_agent.application.services.reports import (
+    chat_rows,
+    figures,
+    follow_up_rows,
+    product_rows,
+    profit_rows,
+    sales_rows,
+)
 from commerce_agent.application.services.reports.costs import CostsRow
 from commerce_agent.application.services.reports.report_service import Reports, ReportService
 from commerce_agent.domain.value_objects.reports.period import Interval
@@ -59,35 +65,39 @@ class ReportKind:
 
 REPORTS: Final = {
     "sales": ReportKind(
-        Reports.sales, figures.SalesRow, "Get revenue, net of refunds, and orders over time."
+        Reports.sales, sales_rows.SalesRow, "Get revenue, net of refunds, and orders over time."
     ),
     "charges": ReportKind(
         Reports.charges,
-        bill_figures.ChargesRow,
+        sales_rows.ChargesRow,
         "Get the discounts, shipping, service charge and tax of paid orders over time.",
     ),
     "payment-methods": ReportKind(
         Reports.payment_methods,
-        bill_figures.PaymentMethodRow,
+        sales_rows.PaymentMethodRow,
         "List payment methods by paid orders.",
         is_series=False,
     ),
     "vouchers": ReportKind(
-        Reports.vouchers, bill_figures.VoucherRow, "List vouchers by paid orders.", is_series=False
+        Reports.vouchers, sales_rows.VoucherRow, "List vouchers by paid orders.", is_series=False
     ),
     "funnel": ReportKind(
         Reports.funnel,
-        figures.FunnelRow,
+        chat_rows.FunnelRow,
         "Get the funnel from chat to paid order.",
     ),
     "ai-share": ReportKind(
-        Reports.ai_share, figures.AiShareRow, "Get the share of chats that the AI solved alone."
+        Reports.ai_share, chat_rows.AiShareRow, "Get the share of chats that the AI solved alone."
     ),
     "response-times": ReportKind(
-        Reports.response_times, figures.ResponseTimeRow, "Get the time to a chat's first response."
+        Reports.response_times,
+        chat_rows.ResponseTimeRow,
+        "Get the time to a chat's first response.",
     ),
     "ai-cost": ReportKind(
-        Reports.ai_cost, figures.AiCostRow, "Get the cost of the AI's replies, and per paid order."
+        Reports.ai_cost,
+        chat_rows.AiCostRow,
+        "Get the cost of the AI's replies, and per paid order.",
     ),
     "costs": ReportKind(
         Reports.costs,
@@ -95,45 +105,48 @@ REPORTS: Final = {
         "Get free and charged messages, and what they and the AI cost in the shop's currency.",
     ),
     "follow-ups": ReportKind(
-        Reports.follow_ups, figures.RecoveryRow, "Get the revenue that follow-ups recovered."
+        Reports.follow_ups, follow_up_rows.RecoveryRow, "Get the revenue that follow-ups recovered."
     ),
-    "ratings": ReportKind(Reports.ratings, figures.RatingRow, "Get customers' ratings."),
+    "ratings": ReportKind(Reports.ratings, follow_up_rows.RatingRow, "Get customers' ratings."),
     "top-products": ReportKind(
-        Reports.top_products, figures.TopProductRow, "List products by units sold.", is_series=False
+        Reports.top_products,
+        product_rows.TopProductRow,
+        "List products by units sold.",
+        is_series=False,
     ),
     "top-axis-values": ReportKind(
         Reports.top_axis_values,
-        figures.AxisValueRow,
+        product_rows.AxisValueRow,
         "List the values of each axis, such as size or colour, by units sold.",
         is_series=False,
     ),
     "returned-products": ReportKind(
         Reports.returned_products,
-        figures.ReturnedProductRow,
+        product_rows.ReturnedProductRow,
         "List products by units returned.",
         is_series=False,
     ),
     "returned-variants": ReportKind(
         Reports.returned_variants,
-        figures.ReturnedVariantRow,
+        product_rows.ReturnedVariantRow,
         "List variants, such as sizes, by units returned for each reason.",
         is_series=False,
     ),
     "return-reasons": ReportKind(
         Reports.return_reasons,
-        figures.ReturnReasonRow,
+        product_rows.ReturnReasonRow,
         "List the reasons for returns by units.",
         is_series=False,
     ),
     "gross-profit": ReportKind(
         Reports.gross_profit,
-        figures.GrossProfitRow,
+        profit_rows.GrossProfitRow,
         "Get the gross and net profit over time. Also needs the scope `products:write`.",
         scope=Scope.PRODUCTS_WRITE,
     ),
     "unpaid-sales": ReportKind(
         Reports.unpaid_sales,
-        figures.UnpaidSalesRow,
+        profit_rows.UnpaidSalesRow,
         "List the sales and the profit that wait for payment now, whatever the period."
         " Also needs the scope `products:write`.",
         is_series=False,
@@ -141,16 +154,16 @@ REPORTS: Final = {
     ),
     "hand-overs": ReportKind(
         Reports.hand_overs,
-        figures.HandOverRow,
+        chat_rows.HandOverRow,
         "List the reasons for which the AI handed chats over to staff.",
         is_series=False,
     ),
     "lost-sales": ReportKind(
-        Reports.lost_sales, figures.LostSalesRow, "List why sales were lost.", is_series=False
+        Reports.lost_sales, chat_rows.LostSalesRow, "List why sales were lost.", is_series=False
     ),
     "missed-searches": ReportKind(
         Reports.missed_searches,
-        figures.MissedSearchRow,
+        chat_rows.MissedSearchRow,
         "List what the AI searched the catalogue for without a result.",
         is_series=False,
     ),
