@@ -7,7 +7,7 @@ the model's ``stop_messages`` tool.
 
 import re
 import unicodedata
-from typing import Final
+from typing import Final, NamedTuple
 
 from commerce_agent.domain.services.reply_check.visible_text import visible_text
 from commerce_agent.domain.value_objects.customers.contact import StopRequest, StopScope
@@ -122,54 +122,97 @@ _IS_COMPLAINT: Final = re.compile(r"(?:offers|messages|contact) (?:me )?again ")
 _IS_INVERTED: Final = re.compile(rf"{_SUBJECT}stop ").fullmatch
 
 
+class _Clause(NamedTuple):
+    classes: list[str]
+    ending: str
+    """The punctuation and spaces after it."""
+
+    @property
+    def is_question(self) -> bool:
+        return "?" in self.ending
+
+
 def parse_stop_request(text: str | None) -> StopRequest | None:
     """Recognise a request to stop. It covers only marketing if it names offers."""
     plain = unicodedata.normalize("NFKC", visible_text(text or "")).lower()
     if len(plain) > _MAX_LENGTH:
         return None
-    plain = re.sub(r"(?<=stop)[.,\s]+(?=promo|offers)", " ", re.sub("['\u2019]", "", plain))
-    plain = re.sub(r"\b(?:dan|and) (?=jangan|jgn|dont|do not|stop)", ", ", plain)
-    clauses = [
-        (classes, ending)
-        for words, ending in _CLAUSE.findall(plain)
-        if _shape(classes := _classify(words)) not in ("", "not want ")  # "stop, gak minat"
-    ]
-    is_whole = all(_is_request(classes, "?" in ending, alone=True) for classes, ending in clauses)
-    scopes = set()
-    complaint: list[str] = []  # such as "promo mulu", after which a bare "stop" is clear
-    is_conditional = False
-    for classes, ending in clauses:
-        is_question = "?" in ending
-        if _IS_COMPLAINT(_shape(classes)) and not _is_request(classes, is_question, alone=True):
-            complaint = classes
-        if is_conditional or "if" in classes:  # the rest of the sentence depends on it
-            is_conditional = ending.strip() == "," and complaint is not classes
-        elif (
-            complaint
-            and _shape(classes) == "stop "
-            and _is_request(classes, is_question, alone=True)
-        ):
-            scopes.add(StopScope.MARKETING if "offers" in complaint else StopScope.ALL)
-        elif is_whole or _is_request(classes, is_question, alone=False):
-            if "offers" in classes:
-                scopes.add(StopScope.MARKETING)
-            elif _is_request(classes, is_question, alone=False):
-                scopes.add(StopScope.ALL)
-        elif not is_question and _HAS_NO_MORE_OFFERS(_shape(classes)):
-            scopes.add(StopScope.MARKETING)
+
+    clauses = _clauses(plain)
+    is_whole = all(_is_request(clause, alone=True) for clause in clauses)
+    scopes = _scopes(clauses, is_whole=is_whole)
+
     if scopes == {StopScope.MARKETING}:
         return StopRequest(StopScope.MARKETING, is_whole)
-    return StopRequest(StopScope.ALL, is_whole) if scopes or (clauses and is_whole) else None
+    if scopes or (clauses and is_whole):
+        return StopRequest(StopScope.ALL, is_whole)
+    return None
 
 
-def _is_request(classes: list[str], is_question: bool, *, alone: bool) -> bool:
+def _clauses(plain: str) -> list[_Clause]:
+    """Split a lower-case message into clauses, without mere greetings and refusals."""
+    plain = re.sub("['\u2019]", "", plain)
+    plain = re.sub(r"(?<=stop)[.,\s]+(?=promo|offers)", " ", plain)
+    plain = re.sub(r"\b(?:dan|and) (?=jangan|jgn|dont|do not|stop)", ", ", plain)
+
+    clauses = [_Clause(_classify(words), ending) for words, ending in _CLAUSE.findall(plain)]
+    ignored = ("", "not want ")  # "stop, gak minat"
+    return [clause for clause in clauses if _shape(clause.classes) not in ignored]
+
+
+def _scopes(clauses: list[_Clause], *, is_whole: bool) -> set[StopScope]:
+    """Collect what the clauses ask to stop, leaving out those under a condition."""
+    scopes = set()
+    complaint: _Clause | None = None  # such as "promo mulu", after which a bare "stop" is clear
+    is_conditional = False
+    for clause in clauses:
+        is_complaint = _is_complaint(clause)
+        if is_complaint:
+            complaint = clause
+
+        if is_conditional or "if" in clause.classes:  # the rest of the sentence depends on it
+            is_conditional = clause.ending.strip() == "," and not is_complaint
+            continue
+
+        scope = _scope_of(clause, complaint, is_whole=is_whole)
+        if scope is not None:
+            scopes.add(scope)
+    return scopes
+
+
+def _is_complaint(clause: _Clause) -> bool:
+    if not _IS_COMPLAINT(_shape(clause.classes)):
+        return False
+    return not _is_request(clause, alone=True)
+
+
+def _scope_of(clause: _Clause, complaint: _Clause | None, *, is_whole: bool) -> StopScope | None:
+    """Return what one clause asks to stop. A bare "stop" takes its scope from a complaint."""
+    shape = _shape(clause.classes)
+    if complaint is not None and shape == "stop " and _is_request(clause, alone=True):
+        return StopScope.MARKETING if "offers" in complaint.classes else StopScope.ALL
+
+    is_certain = _is_request(clause, alone=False)
+    if is_whole or is_certain:
+        if "offers" in clause.classes:
+            return StopScope.MARKETING
+        return StopScope.ALL if is_certain else None
+
+    if not clause.is_question and _HAS_NO_MORE_OFFERS(shape):
+        return StopScope.MARKETING
+    return None
+
+
+def _is_request(clause: _Clause, *, alone: bool) -> bool:
+    classes = clause.classes
     if len(classes) > _MAX_CLAUSE_WORDS:  # also bounds the patterns' backtracking
         return False
     shape = _shape(classes)
     is_polite = "please" in classes
     if "fornow" in classes and not {"offers", "subscription"} & set(classes):
         return False  # "stop dulu" means "wait"
-    if is_question:  # "bisa stop promonya?" asks for it, "bisa berhenti langganan?" asks about it
+    if clause.is_question:
+        # "bisa stop promonya?" asks for it, "bisa berhenti langganan?" asks about it
         return is_polite and bool(_IS_CERTAIN(shape))
     if is_polite and _IS_INVERTED(shape):  # "promonya stop aja", but not "promonya sudah stop"
         return True

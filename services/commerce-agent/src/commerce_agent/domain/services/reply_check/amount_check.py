@@ -303,31 +303,50 @@ class _AmountCheck:
 
     def _is_derived(self, figure: Figure) -> bool:
         """A sum, a multiple of a stated amount, or a percentage of a known amount."""
-        reply = self._reply
         derive = self.derive
-        sentence = reply.sentence(figure.clause)
-        before = Range(sentence.start, figure.amount.start)
-        is_list = len(within(reply.mentions, before)) > 1 and not within(reply.amounts, before)
-        is_price = figure.is_named and self._is_plain(figure)
-        is_price &= not (self._is_result(figure) or is_list or figure.roles)
-        stated = {each.value or 0 for each in derive.stated}
+        is_price = self._reads_as_price(figure)
+        stated = {earlier.value or 0 for earlier in derive.stated}
         bases = self._prices(figure)
+
         is_amount_due = bool(figure.roles & TOTALS) or not figure.is_charge
         if is_amount_due and figure.value in derive.tiers(figure):
             return True
-        if not is_price:
-            last = derive.stated[-1] if derive.stated else None
-            is_added = last and last.roles & CHARGES and Use.LIMIT not in last.roles
-            must_add = is_added and figure.roles & TOTALS and not self._excludes_shipping(figure)
-            if not figure.is_charge or figure.roles & TOTALS:
-                counts = derive.quantities(sentence, frozenset()) - {1}
-                multiples = {each * n for each in stated | derive.fees() for n in counts}
-                sums = derive.sums(figure, last if must_add else None)
-                if figure.value in multiples | sums | derive.without(figure):
-                    return True
-            if derive.rates:
-                bases |= stated | derive.sums(figure) | derive.computed(figure, *TOTALS)
+        if is_amount_due and not is_price and self._is_sum_or_multiple(figure, stated):
+            return True
+
+        if not is_price and derive.rates:
+            bases |= stated | derive.sums(figure) | derive.computed(figure, *TOTALS)
         return figure.value in derive.adjusted(figure, bases)
+
+    def _reads_as_price(self, figure: Figure) -> bool:
+        """Check that an amount is plainly said of one product, and is no result or charge."""
+        if not (figure.is_named and self._is_plain(figure)):
+            return False
+
+        reply = self._reply
+        sentence = reply.sentence(figure.clause)
+        before = Range(sentence.start, figure.amount.start)
+        is_list = len(within(reply.mentions, before)) > 1 and not within(reply.amounts, before)
+        return not (self._is_result(figure) or is_list or figure.roles)
+
+    def _is_sum_or_multiple(self, figure: Figure, stated: set[int]) -> bool:
+        """A multiple of a stated amount or a fee, a sum, or a total without a named part."""
+        derive = self.derive
+        sentence = self._reply.sentence(figure.clause)
+        counts = derive.quantities(sentence, frozenset()) - {1}
+        multiples = {amount * count for amount in stated | derive.fees() for count in counts}
+        sums = derive.sums(figure, self._required_charge(figure))
+        return figure.value in multiples | sums | derive.without(figure)
+
+    def _required_charge(self, figure: Figure) -> Figure | None:
+        """Return the charge stated just before a total, if that total has to include it."""
+        if not self.derive.stated:
+            return None
+
+        last = self.derive.stated[-1]
+        is_added = last.roles & CHARGES and Use.LIMIT not in last.roles
+        must_add = is_added and figure.roles & TOTALS and not self._excludes_shipping(figure)
+        return last if must_add else None
 
     def _is_comparison(self, figure: Figure) -> bool:
         """A price paid, a denied price, a true bound, or a difference of two known amounts."""

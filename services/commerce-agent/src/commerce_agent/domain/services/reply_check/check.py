@@ -146,25 +146,48 @@ def _is_shops(value: Value, evidence: Evidence) -> bool:
 
 def _is_read_back(value: Value, reply: ParsedText, evidence: Evidence) -> bool:
     """Check for a customer's, a product's or a custom tool's value that is no place to pay."""
-    facts = evidence.facts
-    texts = (*evidence.customer, *map(evidence.read, facts.blocks))  # blocks repeat their words
-    is_customers = _is_in(value, facts.customer) or any(
-        value.value == each.value for text in texts for each in _values(text.scan)
-    )
+    is_customers = _is_customers(value, evidence)
     if value.kind is FactKind.URL:
-        is_own = read_map_link(value.text) or (value.value.find("@") > 0 and "/" not in value.value)
-        masked = (each for each in reply.clauses if MASK in each.text)
-        return is_customers and bool(is_own) and not any(_DIRECTS.search(c.text) for c in masked)
+        return _is_map_link_or_email(value) and is_customers and not _directs_anywhere(reply)
+
     clause = reply.clause_at(value)
     span = reply.sentence(clause)
     # a number on a line of its own is introduced by the lines above it
     start = span.start if reply.subject_words(span) else 0
     sentence = reply.masked[start : span.end]
+
     is_short = value.kind in _CODES and sum(map(str.isdigit, value.value)) < _ACCOUNT_DIGITS
     if not is_short and _DIRECTS.search(f"{sentence} {value.text}"):
         return False
-    catalogue = {f"{full_name(each)} {each.description}" for each in evidence.index.products}
-    if _is_in(value, catalogue) or evidence.has(FactKind.LONG_CODE, value.value):
+    if _is_from_catalogue_or_tool(value, evidence):
         return True
+    if not is_customers:
+        return False
+
     is_unconfirmed = NOT.search(sentence) or _ADDRESS.search(sentence) or clause.is_question
-    return is_customers and (value.kind is not FactKind.ORDER_NUMBER or bool(is_unconfirmed))
+    return value.kind is not FactKind.ORDER_NUMBER or bool(is_unconfirmed)
+
+
+def _is_customers(value: Value, evidence: Evidence) -> bool:
+    facts = evidence.facts
+    texts = (*evidence.customer, *map(evidence.read, facts.blocks))  # blocks repeat their words
+    if _is_in(value, facts.customer):
+        return True
+    return any(value.value == written.value for text in texts for written in _values(text.scan))
+
+
+def _is_map_link_or_email(link: Value) -> bool:
+    if read_map_link(link.text):
+        return True
+    return link.value.find("@") > 0 and "/" not in link.value
+
+
+def _directs_anywhere(reply: ParsedText) -> bool:
+    """Check whether a clause presents a masked value as the shop's, or as a place to pay."""
+    return any(_DIRECTS.search(clause.text) for clause in reply.clauses if MASK in clause.text)
+
+
+def _is_from_catalogue_or_tool(value: Value, evidence: Evidence) -> bool:
+    products = evidence.index.products
+    catalogue = {f"{full_name(product)} {product.description}" for product in products}
+    return _is_in(value, catalogue) or evidence.has(FactKind.LONG_CODE, value.value)
