@@ -258,15 +258,107 @@ def assemble(
     models: ShopModels | None = None,
 ) -> Container:
     """Wire the services and task routes from already opened resources."""
-    uow: UnitOfWorkFactory = partial(SqlUnitOfWork, work.database)
+    database = work.database
+    uow: UnitOfWorkFactory = partial(SqlUnitOfWork, database)
+    join = SqlUnitOfWork.joining
     announcements = CacheChangeNotifier(cache)
+    rng = random.Random()
+
+    allow_hosts = settings.security.outbound_allow_hosts
+    waha = WahaChannelServers(keys, settings.outbound_hosts, _WAHA_LOOKUP_TIMEOUT)
+    servers = servers or waha
+    media = open_media(settings.http.media_dir, settings.bucket)
+    sender = sender or HttpCallbackSender(allow_hosts)
+    couriers = couriers or HttpCourierGateways.of(settings)
+    files = files or _channel_files(waha, database)
+
+    messages = _message_handler(settings, uow, keys, servers, announcements)
+    turns = _turns(settings, uow, agent, cache, awaits_transcripts=transcriber is not None)
+    repair = HistoryBackfillService(uow=uow, servers=servers)
+    matcher = OrbImageMatcher(database, media)
+    downloader = AttachmentDownloader(
+        uow=uow,
+        files=files,
+        store=media,
+        announcements=announcements,
+        transcribes=transcriber is not None,
+        ads=HttpAdImages(allow_hosts),
+        receipts=receipts,
+    )
+    voice = VoiceNoteTranscription(
+        uow=uow,
+        transcriber=transcriber,
+        store=media,
+        announcements=announcements,
+        of_shop=partial(ShopTranscriber, database, keys, settings),
+        hints=partial(load_speech_hints, database),
+    )
+
+    checks = PaymentStatusSync(uow, gateways, StoredQrImages(media))
+    payments = PaymentService(uow, gateways, checks, rng)
+    bank_lines = BankLineService(uow, rng)
+    shipments = ShipmentSync(uow, DeliverySettings(uow, keys, couriers))
+    callbacks = CallbackService(
+        SqlDeliveryRepository(database, keys), sender, CallLimiter(rng), rng
+    )
+    model_check = ModelCheck(uow, announcements, models)
+
+    routes = _staff_routes(settings, database, keys, sender)
+    routes |= broadcast_routes(BroadcastRunner(uow, rng), join)
+    routes |= bank_line_routes(bank_lines)
+    routes |= shipment_routes(shipments, join)
+    routes[INDEX_IMAGES_TASK] = Route(handle=matcher.handle, is_background=True)
+    routes[MODEL_CHECK_TASK] = Route(handle=model_check.handle, is_background=True)
+    routes |= _bank_feed_routes(settings, database, uow, keys, bank_lines)
+    routes |= spare_routes(LostSaleReview(database, reasons), ai_tests, join)
+    routes |= _channel_routes(settings, uow, keys, servers)
+    routes |= task_routes(
+        messages=messages,
+        files=downloader,
+        matching=ImageMatching(uow, matcher, media),
+        voice=voice,
+        turns=turns,
+        turn_deadline=settings.conversation.turn_deadline_seconds,
+        repair=repair,
+        callbacks=callbacks,
+        news=SqlEventFanOut(database),
+        holds=ReservationExpiry(uow, checks),
+        payments=checks,
+        instructions=DelayedInstructions(uow, payments, announcements),
+        payment_news=PaymentWebhookHandler(uow, gateways),
+        reconciliation=ReconciliationService(uow, checks),
+        tickets=TicketService(uow),
+        inbox=InboxService(uow, announcements),
+        notices=OrderNotifier(uow, announcements, SqlRestoreGap(database)),
+        follow_up=OrderFollowUp(uow, announcements),
+        join=join,
+        documents=DocumentImport(uow, IsolatedDocumentReader(allow_hosts)),
+        embeddings=EmbeddingUpdate(uow, SqlVectorStore(database), embedder),
+    )
+
+    return Container(
+        work=work,
+        routes=routes,
+        sweeper=SqlSweeper(database),
+        conversations=conversations,
+        messages=messages,
+        turns=turns,
+        repair=repair,
+    )
+
+
+def _message_handler(
+    settings: PlatformSettings,
+    uow: UnitOfWorkFactory,
+    keys: KeyRing,
+    servers: ChannelServers,
+    announcements: CacheChangeNotifier,
+) -> WAMessageHandler:
     chat = settings.conversation
     buffer = BufferRule(
         quiet=chat.message_buffer_initial_delay, longest=chat.message_buffer_max_delay
     )
-    waha = WahaChannelServers(keys, settings.outbound_hosts, _WAHA_LOOKUP_TIMEOUT)
-    servers = servers or waha
-    messages = WAMessageHandler(
+    return WAMessageHandler(
         uow=uow,
         keys=keys,
         servers=servers,
@@ -275,94 +367,50 @@ def assemble(
         own=OutgoingMessageIngestor(call_window=chat.unknown_send_seconds),
         changes=MessageChanges(buffer),
     )
-    turns = _turns(settings, uow, agent, cache, awaits_transcripts=transcriber is not None)
-    media = open_media(settings.http.media_dir, settings.bucket)
-    matcher = OrbImageMatcher(work.database, media)
-    review = LostSaleReview(work.database, reasons)
-    model_check = ModelCheck(uow, announcements, models)
-    repair = HistoryBackfillService(uow=uow, servers=servers)
-    rng = random.Random()
-    checks = PaymentStatusSync(uow, gateways, StoredQrImages(media))
-    sender = sender or HttpCallbackSender(settings.security.outbound_allow_hosts)
-    to_staff = staff_routes(
-        dispatch=SqlAlertDispatcher(work.database).handle,
-        alert=AlertSender(work.database, keys, sender, settings.http.base_url).handle,
-        email=SmtpMailer(work.database, keys, settings.email).handle,
+
+
+def _staff_routes(
+    settings: PlatformSettings, database: Database, keys: KeyRing, sender: CallbackSender
+) -> dict[str, Route]:
+    return staff_routes(
+        dispatch=SqlAlertDispatcher(database).handle,
+        alert=AlertSender(database, keys, sender, settings.http.base_url).handle,
+        email=SmtpMailer(database, keys, settings.email).handle,
     )
-    callbacks = CallbackService(
-        SqlDeliveryRepository(work.database, keys), sender, CallLimiter(rng), rng
-    )
+
+
+def _bank_feed_routes(
+    settings: PlatformSettings,
+    database: Database,
+    uow: UnitOfWorkFactory,
+    keys: KeyRing,
+    bank_lines: BankLineService,
+) -> dict[str, Route]:
+    """Build the routes of the bank feeds. Their client is closed with the database."""
+    moota = MootaClient.of(settings)
+    database.on_close(moota.aclose)
+
+    polling = FeedPolling(uow, keys, moota, bank_lines)
+    webhook = FeedWebhook(uow, keys, moota, bank_lines)
+    return {
+        FEED_POLL_TASK: Route(handle=polling.handle, is_background=True),
+        FEED_LINES_TASK: Route(handle=webhook.handle),
+    }
+
+
+def _channel_routes(
+    settings: PlatformSettings, uow: UnitOfWorkFactory, keys: KeyRing, servers: ChannelServers
+) -> dict[str, Route]:
+    """Build the routes that check a shop's WhatsApp templates, numbers and sessions."""
     graph = GraphClients(keys, settings.outbound_hosts, settings.waha.waha_timeout_seconds)
     templates = WhatsAppTemplateService(uow, MetaTemplateCatalog(graph))
-    shipments = ShipmentSync(
-        uow, DeliverySettings(uow, keys, couriers or HttpCourierGateways.of(settings))
-    )
-    moota = MootaClient.of(settings)
-    work.database.on_close(moota.aclose)
-    bank_lines = BankLineService(uow, rng)
-    feed_polling = FeedPolling(uow, keys, moota, bank_lines)
-    return Container(
-        work=work,
-        routes=to_staff
-        | broadcast_routes(BroadcastRunner(uow, rng), SqlUnitOfWork.joining)
-        | bank_line_routes(bank_lines)
-        | shipment_routes(shipments, SqlUnitOfWork.joining)
-        | {INDEX_IMAGES_TASK: Route(handle=matcher.handle, is_background=True)}
-        | {MODEL_CHECK_TASK: Route(handle=model_check.handle, is_background=True)}
-        | {FEED_POLL_TASK: Route(handle=feed_polling.handle, is_background=True)}
-        | {FEED_LINES_TASK: Route(handle=FeedWebhook(uow, keys, moota, bank_lines).handle)}
-        | spare_routes(review, ai_tests, SqlUnitOfWork.joining)
-        | {TEMPLATE_SYNC_TASK: Route(handle=templates.handle)}
-        | {NUMBER_CHECK_TASK: Route(handle=NumberMonitor(uow, GraphCloudNumbers(graph)).handle)}
-        | {SESSION_CHECK_TASK: Route(handle=SessionMonitor(uow, servers).handle)}
-        | task_routes(
-            messages=messages,
-            files=AttachmentDownloader(
-                uow=uow,
-                files=files or _channel_files(waha, work.database),
-                store=media,
-                announcements=announcements,
-                transcribes=transcriber is not None,
-                ads=HttpAdImages(settings.security.outbound_allow_hosts),
-                receipts=receipts,
-            ),
-            matching=ImageMatching(uow, matcher, media),
-            voice=VoiceNoteTranscription(
-                uow=uow,
-                transcriber=transcriber,
-                store=media,
-                announcements=announcements,
-                of_shop=partial(ShopTranscriber, work.database, keys, settings),
-                hints=partial(load_speech_hints, work.database),
-            ),
-            turns=turns,
-            turn_deadline=chat.turn_deadline_seconds,
-            repair=repair,
-            callbacks=callbacks,
-            news=SqlEventFanOut(work.database),
-            holds=ReservationExpiry(uow, checks),
-            payments=checks,
-            instructions=DelayedInstructions(
-                uow, PaymentService(uow, gateways, checks, rng), announcements
-            ),
-            payment_news=PaymentWebhookHandler(uow, gateways),
-            reconciliation=ReconciliationService(uow, checks),
-            tickets=TicketService(uow),
-            inbox=InboxService(uow, announcements),
-            notices=OrderNotifier(uow, announcements, SqlRestoreGap(work.database)),
-            follow_up=OrderFollowUp(uow, announcements),
-            join=SqlUnitOfWork.joining,
-            documents=DocumentImport(
-                uow, IsolatedDocumentReader(settings.security.outbound_allow_hosts)
-            ),
-            embeddings=EmbeddingUpdate(uow, SqlVectorStore(work.database), embedder),
-        ),
-        sweeper=SqlSweeper(work.database),
-        conversations=conversations,
-        messages=messages,
-        turns=turns,
-        repair=repair,
-    )
+    numbers = NumberMonitor(uow, GraphCloudNumbers(graph))
+    sessions = SessionMonitor(uow, servers)
+    return {
+        TEMPLATE_SYNC_TASK: Route(handle=templates.handle),
+        NUMBER_CHECK_TASK: Route(handle=numbers.handle),
+        SESSION_CHECK_TASK: Route(handle=sessions.handle),
+    }
 
 
 @asynccontextmanager
