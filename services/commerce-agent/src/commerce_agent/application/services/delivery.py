@@ -49,6 +49,7 @@ from commerce_agent.domain.services.delivery.places import places_of
 from commerce_agent.domain.services.delivery.region_choice import RegionChooser
 from commerce_agent.domain.services.delivery.routes import (
     PlaceUnclear,
+    Route,
     courier_place,
     fallback_zone,
 )
@@ -319,16 +320,18 @@ class DeliveryService:
             at = await uow.now()
             known_grams = grams or await weigh(uow, items)
             grams = known_grams or _ESTIMATE_GRAMS
-            methods = [m for m in tenant.payment_settings.methods if m is not PaymentMethod.CASH]
-            may_be_cod = PaymentMethod.COD in methods and not is_estimate
             if subtotal is None:
                 subtotal = await todays_subtotal(uow, items, customer_id)
+
+        accepted = tenant.payment_settings.methods
+        methods = [method for method in accepted if method is not PaymentMethod.CASH]
+        may_be_cod = PaymentMethod.COD in methods and not is_estimate
         rules = tenant.delivery
         basic = tenant.selling.shipping
         regions = RegionChooser(rules, basic, is_estimate)
         delivery = regions.assume(delivery)
         route = accept_route(regions, delivery, warnings)
-        place = delivery.region
+
         if route.by_courier and rules.account:
             destination = courier_place(places_of(delivery), is_estimate=is_estimate)
             parcel = Parcel(
@@ -340,23 +343,27 @@ class DeliveryService:
             )
             rates = await self._courier_rates(tenant, rules.account, parcel, delivery)
             place = f"{destination.region.label} {destination.postal_code}"
-        elif route.zone:
-            rates = [Rate(name=route.zone.name, fee=route.zone.fee_for(grams))]
         else:
-            fees = charges(Money(subtotal, tenant.currency), delivery, basic)
-            rates = [Rate(name="", fee=sum_of(fees, ChargeKind.SHIPPING))]
+            rates = [_own_rate(tenant, route, delivery, grams=grams, subtotal=subtotal)]
+            place = delivery.region
+
+        is_cod = False
+        if may_be_cod:
+            method = for_delivery(payment_method or methods[0], delivery)
+            is_cod = method is PaymentMethod.COD
+
         is_free = basic.free_from is not None and subtotal >= basic.free_from
         is_cheapest_only = is_free and not is_for_staff
-        is_cod = (
-            may_be_cod and for_delivery(payment_method or methods[0], delivery) is PaymentMethod.COD
-        )
         if is_cod and (is_cheapest_only or len(methods) == 1):
             rates = collecting_cash(rates)
+        if is_cheapest_only:
+            rates = rates[:1]
+
         is_by_weight = route.by_courier or bool(route.zone and route.zone.fee_per_kg)
         return ShippingOffer(
             address=delivery.address,
             grams=grams,
-            rates=tuple(rates[:1] if is_cheapest_only else rates),
+            rates=tuple(rates),
             at=at,
             currency=tenant.currency,
             place=place,
@@ -514,3 +521,14 @@ class DeliveryService:
             )
             await open_ticket(uow, draft, opened_by="shipping")
             await uow.commit()
+
+
+def _own_rate(
+    tenant: Tenant, route: Route, delivery: Delivery, *, grams: int, subtotal: int
+) -> Rate:
+    """Return the fee of the route's zone, or else the shop's flat or distance fee."""
+    if route.zone:
+        return Rate(name=route.zone.name, fee=route.zone.fee_for(grams))
+
+    fees = charges(Money(subtotal, tenant.currency), delivery, tenant.selling.shipping)
+    return Rate(name="", fee=sum_of(fees, ChargeKind.SHIPPING))

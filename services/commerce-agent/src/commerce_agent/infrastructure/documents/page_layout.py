@@ -150,7 +150,7 @@ def _without_margins(pages: list[list[Line]]) -> tuple[list[list[Line]], list[st
 
 
 def _starts_with_table(lines: list[Line]) -> bool:
-    gaps = [b.y - a.y for a, b in pairwise(lines[:3])]
+    gaps = _gaps(lines[:3])
     return len(lines[0].segments) >= len(lines[1].segments) > 1 and gaps[0] < 1.5 * gaps[-1]
 
 
@@ -229,29 +229,49 @@ def _blocks(lines: list[Line], size: float) -> Iterator[list[Line]]:
 def _ends_before(
     table: list[Line], between: list[Line], line: Line, below: Line, size: float
 ) -> bool:
-    if any(each.rows for each in between):
+    """Tell whether ``line`` starts a new table. ``between`` are the lines of one piece above it."""
+    if any(other.rows for other in between):
         return True  # a ruled table is never part of another
 
-    gaps = [b.y - a.y for a, b in pairwise([table[-1], *between, line])]
-    usual = median([b.y - a.y for a, b in pairwise(table[-9:])] or [2 * line.size])
-    is_apart = bool(between) or gaps[0] > 1.5 * usual
-    has_numbers = any(has_digit(each.text) for each in table)
-    if is_apart and is_header(line.cells, below.cells) and (has_numbers or len(table) == 1):
-        return has_numbers or len(line.segments) > len(table[0].segments) or max(gaps) > 1.5 * usual
-    if is_apart and has_numbers and not has_digit(line.text, below.text) and max(gaps) > 2 * usual:
+    gaps = _gaps([table[-1], *between, line])
+    usual_gap = median(_gaps(table[-9:]) or [2 * line.size])
+    is_apart = bool(between) or gaps[0] > 1.5 * usual_gap
+    has_numbers = any(has_digit(row.text) for row in table)
+
+    if is_apart and is_header(line.cells, below.cells):
+        if has_numbers:
+            return True
+        if len(table) == 1:
+            is_wider = len(line.segments) > len(table[0].segments)
+            return is_wider or max(gaps) > 1.5 * usual_gap
+
+    numbers_end = has_numbers and not has_digit(line.text, below.text)
+    if is_apart and numbers_end and max(gaps) > 2 * usual_gap:
         return True
-    return min(gaps) < 0 or any(
-        (each.size > _HEADING_SIZE * size and not _fits([line], _columns(table)))
-        or (len(each.text) > 60 and sum(map(each.segments[0].overlaps, line.segments)) > 1)
-        for each in between
-    )
+
+    goes_up = min(gaps) < 0
+    return goes_up or any(_separates(other, table, line, size) for other in between)
+
+
+def _gaps(lines: list[Line]) -> list[float]:
+    return [below.y - above.y for above, below in pairwise(lines)]
+
+
+def _separates(between: Line, table: list[Line], line: Line, size: float) -> bool:
+    """Tell whether a line of one piece is another table's heading, or text across the columns."""
+    is_heading = between.size > _HEADING_SIZE * size
+    if is_heading and not _fits([line], _columns(table)):
+        return True
+
+    is_long = len(between.text) > 60
+    return is_long and sum(map(between.segments[0].overlaps, line.segments)) > 1
 
 
 def _closed(table: list[Line], following: list[Line]) -> Iterator[list[Line]]:
     """Yield a table with the short lines right below it, and then the other lines."""
     if len(table) > 1:
         columns = _columns(table)
-        usual = max(b.y - a.y for a, b in pairwise(table[-4:]))
+        usual = max(_gaps(table[-4:]))
         while following and not following[0].rows and _fits(following[:1], columns):
             if not 0 < following[0].y - table[-1].y < 1.1 * usual:
                 break
@@ -297,7 +317,7 @@ def _users(column: Segment, lines: list[Line]) -> list[int]:
 
 def _rows(lines: list[Line], columns: list[Segment], warnings: set[ReadWarning]) -> _Grid:
     """Put each piece into its columns, and join the lines of a row whose cells wrap."""
-    gaps = [below.y - above.y for above, below in pairwise(lines)]
+    gaps = _gaps(lines)
     row_gap = sorted(gaps)[len(gaps) * 4 // 5] if gaps else 0
     gaps_around = pairwise([row_gap, *gaps, 1e9])
 

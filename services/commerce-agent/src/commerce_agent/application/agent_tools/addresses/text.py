@@ -76,24 +76,44 @@ def pins_for(address: str, chat: Sequence[ChatPart]) -> list[SharedLocation]:
     A pin that could as well belong to another address is left out.
     """
     words = _tokens(address)
-    pins = [each for each in chat if each.pin]
+    pins = [part for part in chat if part.pin]
     if not (words and pins):
-        return [each.pin for each in pins[-1:] if each.pin]
-    shared = [len(words & _tokens(each.text)) for each in chat]
-    at = max(range(len(chat)), key=lambda each: (shared[each], each))
-    typed_in = chat[at].turn if 2 * shared[at] > len(words) else None
-    last = pins[-1].turn
-    found = []
-    if last == chat[-1].turn or (typed_in is not None and typed_in < last):
-        first = last if last == chat[-1].turn else chat[at].turn + 1
-        since = [each for each in chat if first <= each.turn <= last]
-        is_alone = len({each.pin for each in since if each.pin and each.turn == last}) == 1
-        if is_alone and not any(_is_elsewhere(e.text, address) for e in since if not e.pin):
-            found.append(pins[-1].pin)
-    if typed_in is not None:
-        parts = [each for each in chat if each.turn == typed_in]
-        found.append(_paired_pin(address, parts, parts.index(chat[at])))
-    return [each for each in found if each]
+        return [part.pin for part in pins[-1:] if part.pin]
+
+    typed = _typed_part(words, chat)
+    found = [_later_pin(address, chat, pins[-1], typed)]
+    if typed is not None:
+        sent_together = [part for part in chat if part.turn == typed.turn]
+        found.append(_paired_pin(address, sent_together, sent_together.index(typed)))
+    return [pin for pin in found if pin]
+
+
+def _typed_part(words: set[str], chat: Sequence[ChatPart]) -> ChatPart | None:
+    """Return the last message with most of an address's words, if it has more than half."""
+    shared = [len(words & _tokens(part.text)) for part in chat]
+    best = max(range(len(chat)), key=lambda index: (shared[index], index))
+    return chat[best] if 2 * shared[best] > len(words) else None
+
+
+def _later_pin(
+    address: str, chat: Sequence[ChatPart], last_pin: ChatPart, typed: ChatPart | None
+) -> SharedLocation | None:
+    """Return the last pin, if it came in this turn or in a later one than the address."""
+    last_turn = last_pin.turn
+    if last_turn == chat[-1].turn:
+        first_turn = last_turn
+    elif typed is not None and typed.turn < last_turn:
+        first_turn = typed.turn + 1
+    else:
+        return None
+
+    since = [part for part in chat if first_turn <= part.turn <= last_turn]
+    pins_of_turn = {part.pin for part in since if part.pin and part.turn == last_turn}
+    if len(pins_of_turn) != 1:
+        return None
+    if any(_is_elsewhere(part.text, address) for part in since if not part.pin):
+        return None
+    return last_pin.pin
 
 
 def _paired_pin(address: str, parts: Sequence[ChatPart], at: int) -> SharedLocation | None:

@@ -115,38 +115,59 @@ async def find_or_create_customer(
     flushed, so that other rows can reference the customer. ``chat`` saves reading what it has.
     """
     known = chat.customers if chat else await uow.customers.find_by_addresses(addresses)
-    if not known and as_of and (chat.now if chat else await uow.now()) - as_of > _MOVE_TIME:
-        former_owner = await uow.customers.find_former_owner(addresses, at=as_of)
-        if former_owner is not None:
-            return former_owner
-    phone = None if known and known[0].phone else first_phone(addresses)
+    if not known and as_of:
+        age = await _now(uow, chat) - as_of
+        if age > _MOVE_TIME:
+            former_owner = await uow.customers.find_former_owner(addresses, at=as_of)
+            if former_owner is not None:
+                return former_owner
+
+    has_phone = known and known[0].phone
+    phone = None if has_phone else first_phone(addresses)
     if not known and phone is not None:
         # Staff may have added the customer by phone number only.
         by_number = await uow.customers.find_by_phone(phone)
         known = () if by_number is None else (by_number,)
+
     if not known:
         customer = Customer.from_first_message(
             tenant_id=tenant_id,
             addresses=addresses,
             phone=phone,
             push_name=push_name,
-            at=chat.now if chat else await uow.now(),
+            at=await _now(uow, chat),
         )
         uow.customers.add(customer)
-    else:
-        former = former_addresses(known, addresses)
-        moved = [each for each in known if not set(former).isdisjoint(each.addresses)]
-        if moved and as_of and await wrote_after(uow, moved, as_of):
-            return moved[0]
-        customer, *others = known
-        for other in others:
-            await merge_customers(uow, customer, other)
-        for address in addresses:
-            customer.add_address(address)
-        customer.learn_phone(phone)
-        if former:
-            await move_customer(uow, customer, former=former, current=addresses, moved_at=as_of)
-        if push_name and customer.name is None:
-            customer.set_push_name(push_name, at=await uow.now())
+        await uow.flush()
+        return customer
+
+    former = former_addresses(known, addresses)
+    moved = [owner for owner in known if not set(former).isdisjoint(owner.addresses)]
+    if moved and as_of and await wrote_after(uow, moved, as_of):
+        return moved[0]
+
+    customer = await _merge_owners(uow, known, addresses)
+    customer.learn_phone(phone)
+    if former:
+        await move_customer(uow, customer, former=former, current=addresses, moved_at=as_of)
+    if push_name and customer.name is None:
+        customer.set_push_name(push_name, at=await uow.now())
     await uow.flush()
+    return customer
+
+
+async def _now(uow: UnitOfWork, chat: IncomingChat | None) -> datetime:
+    """Return the database's time, without a query if ``chat`` has it."""
+    return chat.now if chat else await uow.now()
+
+
+async def _merge_owners(
+    uow: UnitOfWork, owners: Sequence[Customer], addresses: Sequence[str]
+) -> Customer:
+    """Merge the owners into the first, and give that customer all the addresses."""
+    customer, *others = owners
+    for other in others:
+        await merge_customers(uow, customer, other)
+    for address in addresses:
+        customer.add_address(address)
     return customer

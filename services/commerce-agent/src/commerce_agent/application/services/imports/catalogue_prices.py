@@ -46,10 +46,7 @@ class PriceRules:
         result = dict(values)
         label = values.get("name", values["sku"])
         if old is None and "price" not in values:
-            can_add = self.has_prices and "name" in values
-            if can_add and (
-                values[UNPRICED] or self.repairs.ask(Repair.MISSING_PRICE, number, label)
-            ):
+            if self._adds_without_price(number, label, values):
                 result |= {"price": Money(0, self.currency), "on_sale": False}
             return result
 
@@ -60,17 +57,39 @@ class PriceRules:
         price: Money = result["price"] if "price" in result or old is None else old.price
 
         if not was_on_sale:
-            is_meant = self.states_on_sale and "on_sale" in values
-            goes_free = not price.amount and values.get("on_sale", old is None) and not is_meant
-            if goes_free and self.repairs.ask(Repair.ZERO_PRICE, number, label):
+            if self._keeps_off_sale(number, label, values, price, old):
                 result["on_sale"] = False
-            was_waiting = old and awaits_price(old.price, active=old.active)
-            is_priced = was_waiting and price.amount and "on_sale" not in values
-            if is_priced and self.repairs.ask(Repair.NEWLY_PRICED, number, label):
+            if self._puts_on_sale(number, label, values, price, old):
                 result["on_sale"] = True
+
         if "sale_price" in values and (sale := self._sale(number, values, price, old)):
             result["sale"] = sale
         return result
+
+    def _adds_without_price(self, number: int, label: str, values: Mapping[str, Any]) -> bool:
+        """Decide whether a new variant without a price is added, though not for sale."""
+        if not self.has_prices or "name" not in values:
+            return False
+        return bool(values[UNPRICED]) or self.repairs.ask(Repair.MISSING_PRICE, number, label)
+
+    def _keeps_off_sale(
+        self, number: int, label: str, values: Mapping[str, Any], price: Money, old: Variant | None
+    ) -> bool:
+        """Decide whether a variant that the row would offer for free stays off sale."""
+        is_meant = self.states_on_sale and "on_sale" in values
+        goes_on_sale = values.get("on_sale", old is None)
+        if price.amount or not goes_on_sale or is_meant:
+            return False
+        return self.repairs.ask(Repair.ZERO_PRICE, number, label)
+
+    def _puts_on_sale(
+        self, number: int, label: str, values: Mapping[str, Any], price: Money, old: Variant | None
+    ) -> bool:
+        """Decide whether a variant that waited for its price goes on sale."""
+        was_waiting = old and awaits_price(old.price, active=old.active)
+        if not was_waiting or not price.amount or "on_sale" in values:
+            return False
+        return self.repairs.ask(Repair.NEWLY_PRICED, number, label)
 
     def _sale(
         self, number: int, values: Mapping[str, Any], regular: Money, old: Variant | None

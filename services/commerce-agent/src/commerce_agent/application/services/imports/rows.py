@@ -197,17 +197,20 @@ class Rows:
             return True
         if self.layout.numeric_handles and self.fields & {"handle", "price"}:
             return not _is_number(row.cell("handle")) and not _is_number(row.cell("price"))
+
         numbers = [row.word(name) for name in ("price", "on_hand", "phone") if name in row.cells]
-        unmarked = [text for text in numbers if not _HINT.match(text)]
-        if any(len(text) < 30 and any(map(str.isdigit, text)) for text in unmarked):
+        if not numbers or any(map(_may_be_data, numbers)):
             return False
-        cells = [each[0] for each in row.cells.values()]
-        return bool(numbers) and (
-            unmarked != numbers
-            or not any(name in row.cells for name in _KEYS[:3])
-            or (len(numbers) > 1 and all(len(text.split()) > 2 for text in numbers))
-            or sum(is_header_of(str(cell), column, self.layout) for column, cell in cells) > 1
-        )
+
+        has_instruction = any(map(_HINT.match, numbers))
+        has_key = any(name in row.cells for name in _KEYS[:3])
+        are_sentences = len(numbers) > 1 and all(len(text.split()) > 2 for text in numbers)
+        return has_instruction or not has_key or are_sentences or self._is_second_header(row)
+
+    def _is_second_header(self, row: Row) -> bool:
+        """Check whether several cells name their own column."""
+        cells = [candidates[0] for candidates in row.cells.values()]
+        return sum(is_header_of(str(cell), column, self.layout) for column, cell in cells) > 1
 
     def _skip_reason(self, record: Record, row: Row) -> str:
         cells = [each[0] for each in row.cells.values()]
@@ -246,6 +249,11 @@ class Rows:
                     advice=advice,
                 )
         return ""
+
+
+def _may_be_data(text: str) -> bool:
+    """Check for a short text with a digit that does not start like an instruction."""
+    return not _HINT.match(text) and len(text) < 30 and any(map(str.isdigit, text))
 
 
 def _has_content(cells: Sequence[Cell | None]) -> bool:

@@ -1,7 +1,7 @@
 """Expiry of stock reservations: releases unpaid stock unless a payment may be in progress."""
 
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
@@ -23,6 +23,8 @@ from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks import RESTORE_REVIEW_DELAY, expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
@@ -79,43 +81,65 @@ class ReservationExpiry:
             at = await uow.now()
             if order is not None:
                 await follow_collection(uow, order)  # an earlier release may have changed it
-                tenant = await uow.tenants.get(order.tenant_id)
-                is_running = order.status is OrderStatus.CONFIRMED and order.called_off is None
-                if is_running and tenant.awaits_review(order.confirmed_at):
-                    raise Postpone(RESTORE_REVIEW_DELAY)
+                await _wait_for_restore_review(uow, order)
                 await hold_for_unmatched(uow, order, at=at)
-            if order is not None and order.is_overdue(at):
-                payment = await open_payment(uow, order)
-                cancellation = order.called_off
-                if payment is not None and is_answered is None:
-                    return payment.id
-                if cancellation is not None and is_answered:
-                    payment = None  # an unused payment page does not block a cancellation
-                if payment is not None:
-                    silent = payment.unconfirmed is None
-                    issue = PaymentIssue.PROVIDER_SILENT if silent else PaymentIssue.UNCONFIRMED
-                    await escalate_to_staff(uow, order, payment, issue)
-                since = cancellation.at if cancellation else payment.closes_at if payment else at
-                if payment is not None and at < since + _MAX_PROVIDER_WAIT:
-                    order.hold_until(at + _RECHECK_DELAY, at=at)
-                elif cancellation is not None:
-                    await cancel_order(uow, order, cancellation, at=at)
-                    if cancellation.actor == CUSTOMER:  # they were told that it would take a while
-                        await uow.tx.enqueue(
-                            notification_task(NotificationKind.CANCELLED, order.id)
-                        )
-                else:
-                    order.expire(at=at)
-                    await uow.stock.release(order)
-                    await report_unfiled(uow, order)
-                if not order.holds_stock:
-                    await resolve_failed_expiry(uow, order, at=at)
-            if order is not None:
-                await watch_proof(uow, order, at=at)
-            if order is not None and order.holds_stock and order.expires_at is not None:
-                await uow.tx.enqueue(expiry_task(order))
-            elif order is not None:
-                await process_rest(uow, order, at=at)
+
+                if order.is_overdue(at):
+                    payment = await open_payment(uow, order)
+                    if payment is not None and is_answered is None:
+                        return payment.id
+                    await _end_or_extend(uow, order, payment, is_answered=bool(is_answered), at=at)
+
+                await _schedule_next_step(uow, order, at=at)
+
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         return None
+
+
+async def _wait_for_restore_review(uow: UnitOfWork, order: Order) -> None:
+    """Raise `Postpone` for a running order until the restore that it predates is reviewed."""
+    tenant = await uow.tenants.get(order.tenant_id)
+    is_running = order.status is OrderStatus.CONFIRMED and order.called_off is None
+    if is_running and tenant.awaits_review(order.confirmed_at):
+        raise Postpone(RESTORE_REVIEW_DELAY)
+
+
+async def _end_or_extend(
+    uow: UnitOfWork, order: Order, payment: Payment | None, *, is_answered: bool, at: datetime
+) -> None:
+    """Cancel or expire an overdue order, or hold it a little longer for its open payment."""
+    cancellation = order.called_off
+    if cancellation is not None and is_answered:
+        payment = None  # an unused payment page does not block a cancellation
+
+    waits_for_provider = False
+    if payment is not None:
+        is_silent = payment.unconfirmed is None
+        issue = PaymentIssue.PROVIDER_SILENT if is_silent else PaymentIssue.UNCONFIRMED
+        await escalate_to_staff(uow, order, payment, issue)
+        since = cancellation.at if cancellation else payment.closes_at
+        waits_for_provider = at < since + _MAX_PROVIDER_WAIT
+
+    if waits_for_provider:
+        order.hold_until(at + _RECHECK_DELAY, at=at)
+    elif cancellation is not None:
+        await cancel_order(uow, order, cancellation, at=at)
+        if cancellation.actor == CUSTOMER:  # they were told that it would take a while
+            await uow.tx.enqueue(notification_task(NotificationKind.CANCELLED, order.id))
+    else:
+        order.expire(at=at)
+        await uow.stock.release(order)
+        await report_unfiled(uow, order)
+
+    if not order.holds_stock:
+        await resolve_failed_expiry(uow, order, at=at)
+
+
+async def _schedule_next_step(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Watch the order's proof of payment, and then its next expiry or else its rest."""
+    await watch_proof(uow, order, at=at)
+    if order.holds_stock and order.expires_at is not None:
+        await uow.tx.enqueue(expiry_task(order))
+    else:
+        await process_rest(uow, order, at=at)

@@ -70,24 +70,38 @@ class QuietChat:
         """Return why the sale was lost, or ``None`` if there was no sale to lose."""
         found = [loss for loss in map(_loss_after, self.steps) if loss]
         reader = ask if self.tenant.profile.explains_lost_sales else None
-        # A price from the prompt's list needs no tool. Only a model can tell it from a fee.
-        may_have_seen = reader is not None and self._names_amount()
-        saw_products = found or may_have_seen or any(each.shows for each in self.messages)
-        is_after_sale = any(each.request.name in _AFTER_SALE_TOOLS for each in self.steps)
-        if self.basket is None and (is_after_sale or not saw_products):
+        was_shopping = self._was_shopping(found, has_reader=reader is not None)
+        if self.basket is None and not was_shopping:
             return None
+
+        evident = self._evident_loss(found)
+        if evident is not None:
+            return evident
+
+        loss = await reader(self) if reader else Loss()
+        # Only a model can tell whether an empty search was for a product, or for the car park.
+        found_nothing = {step_loss.reason for step_loss in found} == {LostReason.NOT_SOLD_HERE}
+        return found[-1] if found_nothing and loss == Loss() else loss
+
+    def _was_shopping(self, found: Sequence[Loss], *, has_reader: bool) -> bool:
+        """Check that the customer saw products, and did not ask about an earlier order."""
+        # A price from the prompt's list needs no tool. Only a model can tell it from a fee.
+        may_have_seen = has_reader and self._names_amount()
+        saw_products = found or may_have_seen or any(message.shows for message in self.messages)
+        is_after_sale = any(step.request.name in _AFTER_SALE_TOOLS for step in self.steps)
+        return bool(saw_products) and not is_after_sale
+
+    def _evident_loss(self, found: Sequence[Loss]) -> Loss | None:
+        """Return the reason if the facts show it without a model."""
         if self.has_placed_order:
             return Loss(LostReason.DID_NOT_PAY)
-        if self.is_waiting and all(each.by != "staff" for each in self.messages):
+        if self.is_waiting and all(message.by != "staff" for message in self.messages):
             return Loss(LostReason.NO_ANSWER)
         if found and found[-1].reason is LostReason.SOLD_OUT:
             return found[-1]
         if self.basket is None and (item := self._sold_out_variant()):
             return Loss(LostReason.SOLD_OUT, item)
-        loss = await reader(self) if reader else Loss()
-        # Only a model can tell whether an empty search was for a product, or for the car park.
-        found_nothing = {each.reason for each in found} == {LostReason.NOT_SOLD_HERE}
-        return found[-1] if found_nothing and loss == Loss() else loss
+        return None
 
     def _names_amount(self) -> bool:
         """Check whether a reply of the AI has an amount of money."""

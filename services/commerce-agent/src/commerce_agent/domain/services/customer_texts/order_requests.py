@@ -5,13 +5,13 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final, TypeAlias
 
-from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.entities.order_return import Return, ReturnReason
 from commerce_agent.domain.services.customer_texts.delivery import detail_lines
 from commerce_agent.domain.services.delivery.regions import Level, find_region
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import VariantId
-from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 
 VariantNames: TypeAlias = Mapping[VariantId, tuple[str, bool]]
@@ -80,35 +80,25 @@ def change_requested_text(
     """List all that the order's waiting request asks for, or asked for until it was withdrawn."""
     words = _words(language)
     request = order.waiting_request or CorrectionRequest()
-    key = "cancel_withdrawn" if request.cancels else "change_withdrawn"
-    lines = [words[key if is_withdrawn else "change"].format(number=order.number)]
+    withdrawn = words["cancel_withdrawn" if request.cancels else "change_withdrawn"]
+    heading = withdrawn if is_withdrawn else words["change"]
+    lines = [heading.format(number=order.number)]
     if request.cancels:
-        return "\n".join((*lines, *(f"{each.quantity} × {each.name}" for each in order.lines)))
-    for item in request.items:
-        line = order.line(item.line_id) if item.line_id else None
-        units = (line.quantity if line else 1) if item.quantity is None else item.quantity
-        name = line.name if line else "…"
-        if item.variant_id and not (line and line.variant_id == item.variant_id):
-            name, in_stock = names.get(item.variant_id, ("…", True))
-            name += "" if in_stock else words["sold_out"]
-        note = words["no_note"] if item.note == "" else item.note
-        if details := [*(each.choice for each in item.options or ()), *filter(None, [note])]:
-            name += f" ({'; '.join(details)})"
-        before = f"{line.quantity} × {line.name} → " if line else "+ "
-        lines.append(before + (f"{units} × {name}" if units else words["removed"]))
-    for key, text in (("address", _wanted_address(request)), ("note", request.note)):
-        lines += [words[key].format(text=text)] if text else []
+        lines += [f"{line.quantity} × {line.name}" for line in order.lines]
+        return "\n".join(lines)
+
+    lines += [_item_change_text(item, order, names, words) for item in request.items]
+    if address := _wanted_address(request):
+        lines.append(words["address"].format(text=address))
+    if request.note:
+        lines.append(words["note"].format(text=request.note))
     if order.delivery is not None:
-        wanted = replace(
-            order.delivery,
-            recipient_name=request.recipient_name or "",
-            recipient_phone=request.recipient_phone or "",
-            scheduled_for=request.scheduled_for,
-            sender_name="",
-            sender_phone="",
-        )
+        wanted = _wanted_details(order.delivery, request)
         lines += detail_lines(wanted, language)
-    return "\n".join(lines if is_withdrawn else (*lines, "", words["unchanged"]))
+
+    if not is_withdrawn:
+        lines += ["", words["unchanged"]]
+    return "\n".join(lines)
 
 
 def cancellation_requested_text(order: Order, language: str) -> str:
@@ -149,6 +139,50 @@ def photo_added_text(order: Order, language: str) -> str:
 
 def _words(language: str) -> dict[str, str]:
     return _TEXTS.get(language, _TEXTS["id"])
+
+
+def _item_change_text(
+    item: ItemChange, order: Order, names: VariantNames, words: Mapping[str, str]
+) -> str:
+    """Write one change: "1 × Kopi → 2 × Kopi", or "+ 1 × Teh" for an added item."""
+    line = order.line(item.line_id) if item.line_id else None
+    units = item.quantity
+    if units is None:
+        units = line.quantity if line else 1
+    name = _wanted_name(item, line, names, words)
+
+    before = f"{line.quantity} × {line.name} → " if line else "+ "
+    after = f"{units} × {name}" if units else words["removed"]
+    return before + after
+
+
+def _wanted_name(
+    item: ItemChange, line: OrderLine | None, names: VariantNames, words: Mapping[str, str]
+) -> str:
+    """Name the wanted variant, with its options and note in brackets."""
+    name = line.name if line else "…"
+    keeps_variant = line and line.variant_id == item.variant_id
+    if item.variant_id and not keeps_variant:
+        name, in_stock = names.get(item.variant_id, ("…", True))
+        if not in_stock:
+            name += words["sold_out"]
+
+    details = [option.choice for option in item.options or ()]
+    if item.note is not None:
+        details.append(item.note or words["no_note"])
+    return f"{name} ({'; '.join(details)})" if details else name
+
+
+def _wanted_details(delivery: Delivery, request: CorrectionRequest) -> Delivery:
+    """Return the delivery with only the recipient and the time that the request names."""
+    return replace(
+        delivery,
+        recipient_name=request.recipient_name or "",
+        recipient_phone=request.recipient_phone or "",
+        scheduled_for=request.scheduled_for,
+        sender_name="",
+        sender_phone="",
+    )
 
 
 def _wanted_address(request: CorrectionRequest) -> str | None:

@@ -29,6 +29,16 @@ class Preferences:
     max_price: int = MAX_PRICE
 
 
+@dataclass(frozen=True, slots=True)
+class _Bounds:
+    """The bounds that a phrase sets, and the text on both sides of that phrase."""
+
+    before: str
+    after: str
+    low: int | None = None
+    high: int | None = None
+
+
 _ORDERS: Final = {
     ProductOrder.CHEAPEST: re.compile(
         r"\b(?:(?:ter|paling |plg )?(?:murah|mrh)(?: meriah)?|murmer|(?:paling )?terjangkau"
@@ -91,55 +101,68 @@ def parse_preferences(
 def _take_prices(
     text: str, currency: str, ends_in_name: Callable[[str], bool]
 ) -> tuple[str, int, int]:
+    """Return the text without its price phrases, and the lowest and the highest price."""
     low = 0
     high = MAX_PRICE
-    numbers = [each for each in find_numbers(text) if not _UNIT.match(text, each.end)]
+    numbers = [number for number in find_numbers(text) if not _UNIT.match(text, number.end)]
     while numbers:  # from the end, so that cutting the text moves no number that is still to come
         number = numbers.pop()
         before = text[: number.start]
-        after = _CURRENCY_AFTER.sub("", text[number.end :], 1)
-        is_marked = (
-            number.is_scaled or _CURRENCY_BEFORE.search(before) or after != text[number.end :]
-        )
+        rest = text[number.end :]
+        after = _CURRENCY_AFTER.sub("", rest, 1)
+
+        is_marked = number.is_scaled or _CURRENCY_BEFORE.search(before) or after != rest
         if not is_marked and (ends_in_name(before) or ends_in_name(text[: number.end])):
             continue
-        is_money = is_marked or number.value >= 1000
+
         price = _minor_units(number, currency)
+        is_money = is_marked or number.value >= 1000
+        ends_query = number.is_literal and not after.strip(" ?!.")
+        if not (is_money or ends_query):
+            continue
+
+        bounds: _Bounds | None
         if is_money and numbers and _RANGE_GAP.fullmatch(before, numbers[-1].end):
             first = numbers.pop()
-            low, high = sorted((_minor_units(first, currency), price))
-            before = _RANGE_START.sub("", text[: first.start])
-        elif not (is_money or (number.is_literal and not after.strip(" ?!."))):
-            continue
-        elif match := _AT_MOST.search(before):
-            high = price
-            before = before[: match.start()]
-        elif match := _BELOW.search(before):
-            high = price - 1
-            before = before[: match.start()]
-        elif match := _AT_LEAST.search(before):
-            low = price
-            before = before[: match.start()]
-        elif match := _ABOVE.search(before):
-            low = price + 1
-            before = before[: match.start()]
-        elif match := _AROUND.search(before):
-            low = int(price * (1 - _AROUND_SHARE))
-            high = int(price * (1 + _AROUND_SHARE))
-            before = before[: match.start()]
-        elif match := _DOWNWARDS.match(after):
-            high = price
-            before = _CURRENCY_BEFORE.sub("", before)
-            after = after[match.end() :]
-        elif match := _UPWARDS.match(after):
-            low = price
-            before = _CURRENCY_BEFORE.sub("", before)
-            after = after[match.end() :]
+            bounds = _range(_minor_units(first, currency), price, text[: first.start], after)
         else:
+            bounds = _bounds_at(price, before, after)
+        if bounds is None:
             continue
-        text = f"{before} {after}"
-        numbers = [each for each in numbers if each.end <= len(before)]
+
+        low = low if bounds.low is None else bounds.low
+        high = high if bounds.high is None else bounds.high
+        text = f"{bounds.before} {bounds.after}"
+        numbers = [earlier for earlier in numbers if earlier.end <= len(bounds.before)]
     return text, low, high
+
+
+def _range(first: int, second: int, before: str, after: str) -> _Bounds:
+    """Read two prices as a range: "antara 20rb sampai 50rb"."""
+    low, high = sorted((first, second))
+    return _Bounds(_RANGE_START.sub("", before), after, low=low, high=high)
+
+
+def _bounds_at(price: int, before: str, after: str) -> _Bounds | None:
+    """Read the words beside one price: "di bawah 30rb", "50rb ke atas"."""
+    if match := _AT_MOST.search(before):
+        return _Bounds(before[: match.start()], after, high=price)
+    if match := _BELOW.search(before):
+        return _Bounds(before[: match.start()], after, high=price - 1)
+    if match := _AT_LEAST.search(before):
+        return _Bounds(before[: match.start()], after, low=price)
+    if match := _ABOVE.search(before):
+        return _Bounds(before[: match.start()], after, low=price + 1)
+    if match := _AROUND.search(before):
+        low = int(price * (1 - _AROUND_SHARE))
+        high = int(price * (1 + _AROUND_SHARE))
+        return _Bounds(before[: match.start()], after, low=low, high=high)
+
+    if match := _DOWNWARDS.match(after):
+        return _Bounds(_CURRENCY_BEFORE.sub("", before), after[match.end() :], high=price)
+    if match := _UPWARDS.match(after):
+        return _Bounds(_CURRENCY_BEFORE.sub("", before), after[match.end() :], low=price)
+    return None
 
 
 def _minor_units(number: NumberMatch, currency: str) -> int:

@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.shipment import (
 )
 from commerce_agent.domain.services.delivery.couriers import COURIERS, split_tracking
 from commerce_agent.domain.services.delivery.tracking_numbers import NotAParcel, sole_waybill
+from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.errors import Conflict
 from shared.kernel.money import Money
@@ -69,42 +70,63 @@ def shipping_label(
         raise NotAParcel
     if order.number is None or not may_leave(order) or (order.lacks_deposit and not shipment):
         raise NoLabel
-    named, _ = split_tracking(order.tracking)
-    courier = COURIERS.get(named, "")
-    service = ""
-    routing_code = ""
-    if shipment is not None and shipment.has_failed_for(order):
-        raise NoLabel("The booking has failed or ended. Book again, or enter a tracking number.")
-    if shipment is not None and shipment.status.is_live:
-        if shipment.status in UNCONFIRMED_STATUSES:
-            raise NoLabel("The courier has not confirmed the booking yet.")
-        if shipment.is_cancelling or not shipment.fits(order):
-            raise NoLabel("The booking is being cancelled, or no longer fits the order.")
-        courier = shipment.courier_name
-        service = shipment.service
-        routing_code = shipment.routing_code
-        grams = shipment.grams
-    elif delivery.quote and delivery.quote.courier and named in ("", delivery.quote.courier):
-        courier = COURIERS.get(delivery.quote.courier, delivery.quote.courier)
-        service = delivery.quote.service
+
+    booking = _live_booking(order, shipment)
+    if booking is None:
+        courier, service = _unbooked_service(order, delivery)
+        routing_code = ""
+    else:
+        courier = booking.courier_name
+        service = booking.service
+        routing_code = booking.routing_code
+        grams = booking.grams
+
     waybill = sole_waybill(order.tracking)
+    fits_barcode = 0 < len(waybill) <= MAX_BARCODE_LENGTH
     cod = cash_to_collect(order)
+    sender = Party(delivery.sender_name, delivery.sender_phone) if delivery.sender_name else shop
+    recipient = Party(
+        delivery.recipient_name or customer.name,
+        delivery.recipient_phone or customer.phone,
+        delivery.full_address,
+    )
     return ShippingLabel(
         order_id=order.id,
         number=order.number,
         is_test=order.is_test,
-        sender=Party(delivery.sender_name, delivery.sender_phone) if delivery.sender_name else shop,
-        recipient=Party(
-            delivery.recipient_name or customer.name,
-            delivery.recipient_phone or customer.phone,
-            delivery.full_address,
-        ),
+        sender=sender,
+        recipient=recipient,
         courier=courier,
         service=service.upper(),
         routing_code=routing_code,
         tracking=order.tracking,
-        barcode=waybill if 0 < len(waybill) <= MAX_BARCODE_LENGTH else order.number,
+        barcode=waybill if fits_barcode else order.number,
         grams=grams,
         cod_amount=Money(cod, order.currency) if cod else None,
         lines=tuple(order.refunds.remaining(order.lines)),
     )
+
+
+def _live_booking(order: Order, shipment: Shipment | None) -> Shipment | None:
+    """Return the shipment if the parcel goes with it. Raises `NoLabel` if it forbids a label."""
+    if shipment is None:
+        return None
+    if shipment.has_failed_for(order):
+        raise NoLabel("The booking has failed or ended. Book again, or enter a tracking number.")
+    if not shipment.status.is_live:
+        return None
+
+    if shipment.status in UNCONFIRMED_STATUSES:
+        raise NoLabel("The courier has not confirmed the booking yet.")
+    if shipment.is_cancelling or not shipment.fits(order):
+        raise NoLabel("The booking is being cancelled, or no longer fits the order.")
+    return shipment
+
+
+def _unbooked_service(order: Order, delivery: Delivery) -> tuple[str, str]:
+    """Return the quote's courier and service, unless the tracking number names another courier."""
+    named, _ = split_tracking(order.tracking)
+    quote = delivery.quote
+    if quote and quote.courier and named in ("", quote.courier):
+        return COURIERS.get(quote.courier, quote.courier), quote.service
+    return COURIERS.get(named, ""), ""

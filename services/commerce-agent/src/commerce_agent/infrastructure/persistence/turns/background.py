@@ -212,27 +212,44 @@ def _usable_vouchers(rows: list[Any]) -> Iterator[PublicVoucher]:
 
 def _lookups(rows: list[Any], tenant: Tenant) -> Iterator[Lookup]:
     """Yield the newest result of each call. Orders are left out, because they are read anew."""
-    custom = {each.definition.prompt_name for each in tenant.custom_tools if each.definition.active}
+    custom = {tool.definition.prompt_name for tool in tenant.custom_tools if tool.definition.active}
     seen: list[Any] = []
     for name, args, result, stored, facts, passages in rows:
-        if name == "get_order_status" or ((name, args) in seen and not passages):
+        is_repeated = (name, args) in seen and not passages
+        if name == "get_order_status" or is_repeated:
             continue
+
         data = orjson.loads(result)
         known = _FACTS.validate_python(stored or {})
-        for text in (each for each in known.knowledge if each in passages and each not in seen):
-            shown = {"passage": text} if data.get("found") else {}
-            yield Lookup(shown=shown, known=TurnFacts(knowledge=(text,)))
+        for text in known.knowledge:
+            if text in passages and text not in seen:
+                shown = {"passage": text} if data.get("found") else {}
+                yield Lookup(shown=shown, known=TurnFacts(knowledge=(text,)))
         seen += [(name, args), *passages]
-        if rates := data.get("error", data).get("rates"):
-            place = args.get("place") or args.get("address") or "the basket's address"
-            shown = {"shipping_to": place, "rates": rates}
-            yield Lookup(shown=shown, known=TurnFacts(amounts=known.amounts))
-        elif data.get("if_approved"):
-            shown = {key: data[key] for key in ("order", "if_approved")}
-            yield Lookup(shown=shown, known=TurnFacts())
-        elif name in custom:
-            shown = {"tool": name, "arguments": args, "untrusted_data": data["untrusted_data"]}
-            yield Lookup(shown=shown, known=known)
-        elif numbers := [value for kind, value in facts if kind == FactKind.ORDER_NUMBER]:
-            values = tuple(Fact(FactKind.ORDER_NUMBER, each) for each in numbers)
-            yield Lookup(shown={}, known=TurnFacts(values=values))
+
+        lookup = _result_lookup(name, args, data, known, facts, is_custom=name in custom)
+        if lookup is not None:
+            yield lookup
+
+
+def _result_lookup(
+    name: str, args: Any, data: Any, known: TurnFacts, facts: list[Any], *, is_custom: bool
+) -> Lookup | None:
+    """Return what later turns keep of a tool's result, apart from its passages."""
+    if rates := data.get("error", data).get("rates"):
+        place = args.get("place") or args.get("address") or "the basket's address"
+        shown = {"shipping_to": place, "rates": rates}
+        return Lookup(shown=shown, known=TurnFacts(amounts=known.amounts))
+
+    if data.get("if_approved"):
+        shown = {key: data[key] for key in ("order", "if_approved")}
+        return Lookup(shown=shown, known=TurnFacts())
+
+    if is_custom:
+        shown = {"tool": name, "arguments": args, "untrusted_data": data["untrusted_data"]}
+        return Lookup(shown=shown, known=known)
+
+    if numbers := [value for kind, value in facts if kind == FactKind.ORDER_NUMBER]:
+        values = tuple(Fact(FactKind.ORDER_NUMBER, number) for number in numbers)
+        return Lookup(shown={}, known=TurnFacts(values=values))
+    return None

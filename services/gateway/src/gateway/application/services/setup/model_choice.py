@@ -160,28 +160,25 @@ class ModelChoice:
         Raises:
             ModelFieldMissing, InvalidLLMConfig, ProbeTimedOut: the shop keeps its model.
         """
-        address = (base_url or None) if provider.asks_address else None
-        address = provider.preset.base_url(address) if provider.preset else address
+        address = _address_of(provider, base_url)
         current = await self.current(tenant_id)
         key = ApiKey(api_key) if api_key else None
-        if current and (current.provider, current.base_url) == (provider.kind, address):
-            key = key or (current.api_key if current.tenant_id == tenant_id else None)
-        for field, is_missing in (
-            ("base_url", provider.asks_address and address is None),
-            ("api_key", provider.needs_key and key is None),
-            ("model", not (model or provider.model)),
-        ):
-            if is_missing:
-                raise ModelFieldMissing(field=field)
+        if current and current.tenant_id == tenant_id:
+            is_same_address = (current.provider, current.base_url) == (provider.kind, address)
+            if is_same_address:
+                key = key or current.api_key
+        model = model or provider.model
+        _require_fields(provider, address, key, model)
+
         config = LLMConfig(
             name=_NAME_PREFIX + secrets.token_hex(4),
             tenant_id=tenant_id,
             provider=provider.kind,
             preset=provider.preset,
-            model=ModelName(model or provider.model),
+            model=ModelName(model),
             base_url=address,
             api_key=key,
-            reasoning_effort=facts_of(model or provider.model).effort,
+            reasoning_effort=facts_of(model).effort,
         )
         if current and (current.model, current.base_url) == (config.model, address):
             # a new key for the same model keeps its prices, limits and fallbacks
@@ -190,18 +187,10 @@ class ModelChoice:
             )
             sees_images = current.sees_images if sees_images is None else sees_images
             on_trial = False
-        sees = facts_of(str(config.model)).reads_images if sees_images is None else sees_images
-        await self.configs.create(tenant_id, replace(config, sees_images=sees))
-        is_kept = False
-        try:
-            outcome = await (self.configs.test if on_trial else self.choose)(tenant_id, config.name)
-            if outcome.sees_images and sees_images is None and not sees:
-                await self.set_sees_images(tenant_id, True, config.name)
-            is_kept = outcome.ok
-            return outcome
-        finally:
-            if not is_kept:
-                await self.discard_unused(tenant_id, config.name)
+
+        return await self._store_and_test(
+            tenant_id, config, sees_images=sees_images, on_trial=on_trial
+        )
 
     async def try_offered(
         self, tenant_id: TenantId, offered: ModelFacts, *, api_key: str = ""
@@ -250,3 +239,39 @@ class ModelChoice:
         if name.startswith(_NAME_PREFIX) and not is_used:
             with suppress(LLMConfigNotFound):
                 await self.configs.deactivate(tenant_id, name)
+
+    async def _store_and_test(
+        self, tenant_id: TenantId, config: LLMConfig, *, sees_images: bool | None, on_trial: bool
+    ) -> ProbeOutcome:
+        """Store a configuration and test it. It is discarded unless the test passes."""
+        sees = facts_of(str(config.model)).reads_images if sees_images is None else sees_images
+        await self.configs.create(tenant_id, replace(config, sees_images=sees))
+
+        test = self.configs.test if on_trial else self.choose
+        is_kept = False
+        try:
+            outcome = await test(tenant_id, config.name)
+            if outcome.sees_images and sees_images is None and not sees:
+                await self.set_sees_images(tenant_id, True, config.name)
+            is_kept = outcome.ok
+            return outcome
+        finally:
+            if not is_kept:
+                await self.discard_unused(tenant_id, config.name)
+
+
+def _address_of(provider: ModelProvider, base_url: str) -> str | None:
+    """Return the provider's address. The owner's counts only if the provider asks for one."""
+    given = (base_url or None) if provider.asks_address else None
+    return provider.preset.base_url(given) if provider.preset else given
+
+
+def _require_fields(
+    provider: ModelProvider, address: str | None, key: ApiKey | None, model: str
+) -> None:
+    if provider.asks_address and address is None:
+        raise ModelFieldMissing(field="base_url")
+    if provider.needs_key and key is None:
+        raise ModelFieldMissing(field="api_key")
+    if not model:
+        raise ModelFieldMissing(field="model")
