@@ -107,7 +107,7 @@ services:
     profiles: [tools]
     command: [ai-platform, backup, --out, "-"]
     env_file: .env
-    environment:
+    environment: &backup-environment
       DATABASE_URL: *database-url
       DATABASE_MIGRATION_URL: *owner-url
       MASTER_KEY: ${MASTER_KEY:?run make .env first}
@@ -115,9 +115,6 @@ services:
       MEDIA_DIR: /media
       WAHA_SERVER_URL: http://waha:3000
       WAHA_SESSIONS_DIR: /waha
-      # Only daily-backup mounts this file. Here it is missing, so `backup --to-bucket`
-      # refuses instead of uploading a backup without the settings.
-      BACKUP_SETTINGS_FILE: /settings.env
     depends_on:
       postgres: {condition: service_healthy}
     # a restore copies its input to /tmp, which is a volume so that it need not fit into memory
@@ -137,6 +134,7 @@ services:
     <<: *backup
     profiles: [daily-backup]
     command: ai-platform daily-backups /backups ${DAILY_BACKUPS:+--keep=}${DAILY_BACKUPS:-}
+    environment: {<<: *backup-environment, BACKUP_SETTINGS_FILE: /settings.env}
     # .env and WAHA's sessions belong to other users, and Docker gives a capability only to root
     user: "0"
     cap_add: [DAC_READ_SEARCH]

@@ -32,8 +32,6 @@ from shared.security.crypto import new_secret_key
 from tests.support import rows
 from tests.support.backups import refusal, run
 from tests.support.gateway.app import MASTER_KEY, PEPPER, a_shop
-from tests.support.servers.compose import TEXT, VARIABLE
-from tests.support.servers.compose import load as load_compose
 from tests.support.servers.ports import free_port
 from tests.support.servers.up import COMMAND, Up, clean_environment
 from tests.support.waiting import until
@@ -464,32 +462,19 @@ async def test_an_outage_within_a_stream_and_a_full_disk_are_not_damage(source, 
             output.write(bytes(20 << 20))
 
 
-async def test_an_upload_by_hand_under_compose_never_lacks_the_settings(
-    source, test_database, tmp_path
-):
-    """`make restore` takes the newest backup, and makes its settings the new server's `.env`."""
-    (settings := tmp_path / ".env").write_text("PUBLIC_DOMAIN=toko.example\n")
-    required = {name: "secret" for name, kind, _ in VARIABLE.findall(TEXT) if kind == "?"}
-    services = load_compose(required)["services"]
+async def test_an_upload_by_hand_says_when_it_lacks_the_settings(source, test_database, tmp_path):
+    settings = tmp_path / ".env"
+    settings.write_text("PUBLIC_DOMAIN=toko.example\n")
+    env = on(test_database, source.media)
 
-    def upload_in(name):
-        service = services[name]
-        env = on(test_database, source.media)
-        if path := service["environment"].get("BACKUP_SETTINGS_FILE"):
-            is_mounted = f"./.env:{path}:ro" in service["volumes"]
-            env["BACKUP_SETTINGS_FILE"] = str(settings if is_mounted else tmp_path / "not-mounted")
-        return run("backup", "--to-bucket", env=env)
+    without = run("backup", "--to-bucket", env=env)
+    complete = run("backup", "--to-bucket", env=env | {"BACKUP_SETTINGS_FILE": str(settings)})
 
-    assert upload_in("daily-backup").returncode == 0
-    complete = await Vault().names()
-
-    refused = upload_in("backup")
-
+    assert (without.returncode, complete.returncode) == (0, 0)
+    assert "no other settings" in without.stdout
+    assert "daily-backup" in without.stdout
+    assert "no other settings" not in complete.stdout
     assert run("restore", "--from-bucket", "--only", "settings").stdout == settings.read_text()
-    assert refused.returncode == 1
-    assert "daily-backup ai-platform backup --to-bucket" in refused.stderr
-    assert await Vault().names() == complete
-    assert (await state(test_database))["failure"] is None
 
 
 async def test_an_upload_that_was_killed_is_no_backup(source, test_database, bucket, tmp_path):

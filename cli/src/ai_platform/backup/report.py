@@ -35,6 +35,11 @@ def describe_backup(backup: Backup, source: Source, name: str) -> str:
 
 def describe_upload(name: str, missing_media: Collection[str]) -> str:
     lines = [f"Uploaded and verified the backup {name}.", *_missing_media_warning(missing_media)]
+    if BackupSettings().backup_settings_file is None:
+        lines.append(
+            "It has the keys but no other settings, because BACKUP_SETTINGS_FILE is not set. "
+            "With Compose, run this command again in the service daily-backup, which saves .env."
+        )
     return "\n".join(lines)
 
 

@@ -1,7 +1,6 @@
 """``ai-platform backup``, ``daily-backups`` and ``restore``."""
 
 import asyncio
-import os
 import shutil
 import sys
 from collections.abc import Awaitable, Callable, Coroutine, Iterator
@@ -182,7 +181,6 @@ async def _upload(named_dir: Path | None) -> str:
     from ai_platform.backup.missing_media import list_media
     from ai_platform.backup.report import describe_upload
 
-    _require_settings_file()
     async with open_source(named_dir) as source:
         if (name := await copy_now(source)) is None:
             return "There is no shop to back up."
@@ -296,19 +294,6 @@ async def _guarded(verb: str, work: Coroutine[Any, Any, _T]) -> _T:
         # only the first line: the details may quote a row
         reason = str(error).partition("\n")[0] or type(error).__name__
         raise CommandFailed(f"The {verb} failed: {reason}") from error
-
-
-def _require_settings_file() -> None:
-    """Refuse an upload that would lack the settings, because a restore takes the newest backup."""
-    from shared.config.settings import BackupSettings
-
-    file = BackupSettings().backup_settings_file
-    if file is not None and not os.access(file, os.R_OK):
-        raise CommandFailed(
-            f"Nothing was uploaded, because BACKUP_SETTINGS_FILE ({file}) cannot be read. With "
-            "Compose, run: docker compose run --rm --no-deps daily-backup "
-            "ai-platform backup --to-bucket"
-        )
 
 
 def _reject_media_folder(out: Path, media: Path | None) -> None:
