@@ -63,3 +63,19 @@ def test_an_amount_or_a_link_passes_only_as_the_customer_wrote_it(text: str) -> 
 )
 def test_what_the_model_makes_of_their_words_is_still_scanned(text: str, written: str) -> None:
     assert not adds_no_claim(text, written, currency="IDR")
+
+
+@pytest.mark.parametrize(
+    ("text", "written"),
+    [
+        ("Pesanan ZZ-2612-0001 atas nama Budi", "gabung dengan zz-2612-0001"),
+        ("Pakai kode HEMAT50", "hemat50 bisa?"),
+        ("Blok A-12-15", "blok A 12/15"),
+        ("Ruko #7", "ruko no 7"),
+    ],
+)
+def test_a_code_passes_only_if_the_customer_wrote_it(text, written):
+    assert adds_no_claim(text, written, currency="IDR")
+    assert is_harmless(text, written, currency="IDR")
+    assert not adds_no_claim(text, "nama saya Sari", currency="IDR")
+    assert not is_harmless(text, "nama saya Sari", currency="IDR")

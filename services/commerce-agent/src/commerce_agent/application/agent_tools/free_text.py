@@ -32,7 +32,7 @@ def validate_free_text(context: AgentContext, text: str) -> str:
 
 
 def adds_no_claim(text: str, written: str, *, currency: str) -> bool:
-    """Check that each link, amount, claim and long number of a text is in ``written``."""
+    """Check that each link, amount, claim, code and long number of a text is in ``written``."""
     own = visible_text(written)
     if _is_quoted(visible_text(text), own):
         return True
@@ -40,7 +40,7 @@ def adds_no_claim(text: str, written: str, *, currency: str) -> bool:
 
 
 def is_harmless(text: str, written: str, *, currency: str) -> bool:
-    """Check that a text holds no link, amount or claim, and no long number of the model's own.
+    """Check that a text holds no link, amount or claim, and no code or long number of its own.
 
     Numbers that occur in ``written``, the customer's text, are allowed: house number, postcode,
     phone. So are their number words, as in the street name "Pahlawan Seribu".
@@ -49,14 +49,22 @@ def is_harmless(text: str, written: str, *, currency: str) -> bool:
 
 
 def _claims(text: str, written: str, currency: str) -> Iterator[Claim]:
-    digits = "".join(filter(str.isdecimal, visible_text(written)))
+    own = visible_text(written)
+    digits = "".join(filter(str.isdecimal, own))
+    characters = _letters_and_digits(own)
     for claim in find_claims(text, currency=currency):
         is_number = bool(claim.kinds & _NUMBER_KINDS)
         is_other_number = is_number and claim.value[-_SIGNIFICANT_DIGITS:] not in digits
         is_name = claim.text.isalpha() and claim.text.lower() in written.lower()
         is_amount = claim.kind is FactKind.AMOUNT and not (is_number or is_name)
-        if claim.kind in _FORBIDDEN_KINDS or is_amount or is_other_number:
+        is_code = claim.kind is FactKind.ORDER_NUMBER  # also a voucher's or a recap's code
+        is_other_code = is_code and _letters_and_digits(claim.value) not in characters
+        if claim.kind in _FORBIDDEN_KINDS or is_amount or is_other_number or is_other_code:
             yield claim
+
+
+def _letters_and_digits(text: str) -> str:
+    return "".join(filter(str.isalnum, text.lower()))
 
 
 def _is_quoted(part: str, text: str) -> bool:
