@@ -64,7 +64,7 @@ test-all: $(ENVIRONMENT) ## Run all tests that CI runs: also the exhaustive, bro
 test-live: $(ENVIRONMENT) ## Check the real providers that LIVE_* variables name; ARGS=xendit checks one
 	@$(BIN)/python -m tests.live $(ARGS)
 
-screenshots: $(ENVIRONMENT) ## Renew the README's and the guide's pictures, and render every console page into build/screenshots
+screenshots: $(ENVIRONMENT) ## Renew the pictures of the docs, and render every console page into build/screenshots
 	$(BIN)/python -m tests.screenshots $(ARGS)
 
 scenarios: $(ENVIRONMENT) ## Play every conversation of tests/scenarios; ARGS="--only discount -v" passes arguments on

@@ -1,7 +1,8 @@
 """Render the demo shops' pages for desktop and phone, and report what is wrong with them.
 
-``make screenshots`` renews the pictures of the README and the owner's guide, and visits every page.
-``ARGS="/console/orders --dark"`` chooses pages; ``--guide`` and ``--readme`` only renew pictures.
+``make screenshots`` renews the pictures of the README, the manual and the owner's guide, and visits
+every page. ``ARGS="/console/orders --dark"`` chooses pages. ``--readme``, ``--manual`` and
+``--guide`` only renew those pictures.
 """
 
 import argparse
@@ -20,6 +21,7 @@ from shared.kernel.demo import CLOTHES_SHOP, COFFEE_SHOP, DEMO_SLUGS
 from tests.support.browser import looking, open_browser
 from tests.support.console import DESKTOP, PHONE, page_problems, sign_in, visit_every_page
 from tests.support.guide_pictures import take_guide_pictures
+from tests.support.manual_pictures import take_manual_pictures
 from tests.support.readme_pictures import take_readme_pictures
 from tests.support.servers.up import NO_DELAYS, ROOT, Up
 
@@ -41,6 +43,7 @@ def _arguments():
     parser.add_argument("--shop", choices=DEMO_SLUGS, help="show this shop on every page")
     parser.add_argument("--dark", action="store_true")
     parser.add_argument("--guide", action="store_true", help="only renew the guide's pictures")
+    parser.add_argument("--manual", action="store_true", help="only renew the manual's pictures")
     parser.add_argument("--readme", action="store_true", help="only renew the README's pictures")
     parser.add_argument("--out", type=Path, default=ROOT / "build/screenshots")
     return parser.parse_args()
@@ -90,11 +93,11 @@ async def _render(url, demo, options):
     return found
 
 
-async def _renew(take_pictures, destination):
+async def _renew(take_pictures, destination, *up_options):
     """Take pictures of a new installation, and return what was wrong with their pages."""
     with (
         tempfile.TemporaryDirectory(prefix="screenshots-") as folder,
-        Up(Path(folder), env=NO_DELAYS) as up,
+        Up(Path(folder), *up_options, env=NO_DELAYS) as up,
     ):
         url = (await asyncio.to_thread(up.ready)).base_url
         async with open_browser() as browser:
@@ -112,11 +115,14 @@ def _visit_pages(options):
 
 def main():
     options = _arguments()
-    only_pictures = options.guide or options.readme
+    only_pictures = options.guide or options.manual or options.readme
     everything = not (only_pictures or options.paths or options.url)
     problems = []
     if everything or options.readme:
         problems += asyncio.run(_renew(take_readme_pictures, ROOT / "docs/images"))
+    if everything or options.manual:
+        images = ROOT / "docs/images"
+        problems += asyncio.run(_renew(take_manual_pictures, images, "--demo-history"))
     if everything or options.guide:
         problems += asyncio.run(_renew(take_guide_pictures, GUIDE / "gambar"))
     if not only_pictures:
