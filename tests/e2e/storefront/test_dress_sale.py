@@ -5,9 +5,8 @@ from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.tenants.role import Role
 from tests.support.browser import looking
-from tests.support.console import PHONE, page_problems
+from tests.support.console import PHONE, page_problems, sign_in
 from tests.support.product_pages import DRESS, make_a_dress
-from tests.support.servers.stack import PASSWORD
 from tests.support.storefront import add_to_basket, order_in_simulator
 
 pytestmark = pytest.mark.browser
@@ -18,9 +17,7 @@ async def test_from_the_grid_to_a_paid_order(stack, browser):
     email = await stack.hire(shop.id, name="Rina", role=Role.OWNER)
     login = f"{stack.base_url}/console/login"
     async with looking(browser, login, viewport=PHONE, locale="id-ID") as (page, troubles):
-        await page.locator("[name=email]").fill(email)
-        await page.locator("[name=password]").fill(PASSWORD)
-        await page.keyboard.press("Enter")
+        await sign_in(page, email)
         await make_a_dress(page, stack.base_url)
         await page.goto(f"{stack.base_url}/console/settings/storefront")
         await page.get_by_role("button", name="Tayangkan halaman").click()
