@@ -96,6 +96,22 @@ async def test_a_request_gives_its_price_to_this_reply_and_to_later_ones(shop_ch
     assert (await fresh(staff.shop, order)).total == order.total
 
 
+async def test_a_note_may_name_her_other_order_but_no_invented_one(shop_chat, staff):
+    first = await paid(shop_chat, staff)
+    second = await paid(shop_chat, staff)
+    words = "gabung sama pesanan yang tadi ya"
+
+    def noting(note):
+        return request(order=second.number, items=[{"product": "p1a", "note": note}])
+
+    await shop_chat.say(words, SEARCH, noting("Gabung dengan pesanan ZZ-2612-0009"), OK)
+    assert shop_chat.error["code"] == "not_their_words"
+
+    note = f"Gabung dengan pesanan {first.number}"
+    await shop_chat.say(words, noting(note), OK)
+    assert (await fresh(staff.shop, second)).waiting_request.items[0].note == note
+
+
 async def test_a_request_needs_one_order_in_the_shop_and_the_customers_words(shop_chat, staff):
     first = await paid(shop_chat, staff)
     cod = await staff.placed({M: 1}, payment_method=PaymentMethod.COD)

@@ -72,6 +72,7 @@ def test_what_the_model_makes_of_their_words_is_still_scanned(text: str, written
         ("Pakai kode HEMAT50", "hemat50 bisa?"),
         ("Blok A-12-15", "blok A 12/15"),
         ("Ruko #7", "ruko no 7"),
+        ("Ruko #7", "ruko no7"),
     ],
 )
 def test_a_code_passes_only_if_the_customer_wrote_it(text, written):
@@ -79,3 +80,11 @@ def test_a_code_passes_only_if_the_customer_wrote_it(text, written):
     assert is_harmless(text, written, currency="IDR")
     assert not adds_no_claim(text, "nama saya Sari", currency="IDR")
     assert not is_harmless(text, "nama saya Sari", currency="IDR")
+
+
+@pytest.mark.parametrize(
+    ("text", "written"),
+    [("Pakai kode HEMAT5", "hemat50 bisa?"), ("Pesanan #1234", "hp 081234567890")],
+)
+def test_a_part_of_the_customers_number_is_not_her_code(text, written):
+    assert not adds_no_claim(text, written, currency="IDR")

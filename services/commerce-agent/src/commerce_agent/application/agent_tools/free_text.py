@@ -21,22 +21,26 @@ _SIGNIFICANT_DIGITS = 8
 
 class UnsafeFreeText(Invalid):
     code = "not_their_words"
-    message = "Pass on the customer's own words only: no link, no amount, no number of your own."
+    message = "Pass on the customer's own words only: no link, amount, code or number of your own."
 
 
 def validate_free_text(context: AgentContext, text: str) -> str:
     """Return the text if the model added nothing harmful to it, else raise `UnsafeFreeText`."""
-    if not adds_no_claim(text, context.written, currency=context.currency):
+    blocks = "\n".join(context.background.blocks)
+    if not adds_no_claim(text, context.written, currency=context.currency, blocks=blocks):
         raise UnsafeFreeText
     return text
 
 
-def adds_no_claim(text: str, written: str, *, currency: str) -> bool:
-    """Check that each link, amount, claim, code and long number of a text is in ``written``."""
+def adds_no_claim(text: str, written: str, *, currency: str, blocks: str = "") -> bool:
+    """Check that each link, amount, claim, code and long number of a text is in ``written``.
+
+    A code may also come from ``blocks``, the platform's own texts, as her order's number does.
+    """
     own = visible_text(written)
     if _is_quoted(visible_text(text), own):
         return True
-    return all(_is_quoted(each.text, own) for each in _claims(text, written, currency))
+    return all(_is_quoted(each.text, own) for each in _claims(text, written, currency, blocks))
 
 
 def is_harmless(text: str, written: str, *, currency: str) -> bool:
@@ -48,23 +52,24 @@ def is_harmless(text: str, written: str, *, currency: str) -> bool:
     return not any(_claims(text, written, currency))
 
 
-def _claims(text: str, written: str, currency: str) -> Iterator[Claim]:
+def _claims(text: str, written: str, currency: str, blocks: str = "") -> Iterator[Claim]:
     own = visible_text(written)
     digits = "".join(filter(str.isdecimal, own))
-    characters = _letters_and_digits(own)
     for claim in find_claims(text, currency=currency):
         is_number = bool(claim.kinds & _NUMBER_KINDS)
         is_other_number = is_number and claim.value[-_SIGNIFICANT_DIGITS:] not in digits
         is_name = claim.text.isalpha() and claim.text.lower() in written.lower()
         is_amount = claim.kind is FactKind.AMOUNT and not (is_number or is_name)
         is_code = claim.kind is FactKind.ORDER_NUMBER  # also a voucher's or a recap's code
-        is_other_code = is_code and _letters_and_digits(claim.value) not in characters
+        is_other_code = is_code and not _has_code(f"{own}\n{blocks}", claim.value)
         if claim.kind in _FORBIDDEN_KINDS or is_amount or is_other_number or is_other_code:
             yield claim
 
 
-def _letters_and_digits(text: str) -> str:
-    return "".join(filter(str.isalnum, text.lower()))
+def _has_code(text: str, code: str) -> bool:
+    """Check for a code with any punctuation inside, but not as a part of a longer number."""
+    spaced = r"[\W_]*".join(filter(str.isalnum, code))
+    return re.search(rf"(?<!\d){spaced}(?!\d)", text, re.IGNORECASE) is not None
 
 
 def _is_quoted(part: str, text: str) -> bool:
