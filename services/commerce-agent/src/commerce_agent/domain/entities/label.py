@@ -76,14 +76,17 @@ class Label(Aggregate):
         active: bool | None = None,
     ) -> None:
         """Update the given fields, skipping ``None``. Raises `BadText`, `BadColor`."""
-        self.name, self.color, self.description, self.active = (
-            self.name if name is None else line(name, field="name", longest=limits.LABEL_NAME),
-            self.color if color is None else _color(color),
-            self.description
-            if description is None
-            else optional_line(description, field="description", longest=limits.LABEL_TEXT),
-            self.active if active is None else active,
-        )
+        if name is not None:
+            name = line(name, field="name", longest=limits.LABEL_NAME)
+        if color is not None:
+            color = _color(color)
+        if description is not None:
+            description = optional_line(description, field="description", longest=limits.LABEL_TEXT)
+
+        self.name = self.name if name is None else name
+        self.color = self.color if color is None else color
+        self.description = self.description if description is None else description
+        self.active = self.active if active is None else active
 
 
 class AppliedBy(StrEnum):

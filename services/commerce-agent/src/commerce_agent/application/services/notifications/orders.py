@@ -342,12 +342,12 @@ def _is_still_true(
     if occasion in _SAYS_NO_MONEY_CAME:
         return not is_being_confirmed(order, payments) and _is_still_unpaid(occasion, order, at)
     if occasion in (NotificationKind.SHIPPED, NotificationKind.TRACKING_SET):
-        return _is_parcel_news(occasion, order)
+        return _matches_fulfilment(occasion, order)
     if occasion in _TELLS_OF_CHANGE:
         return order.status is OrderStatus.CONFIRMED or order.status.is_paid
     if occasion is NotificationKind.CORRECTION_DECLINED:
         return bool(order.requested and order.requested.reason)
-    return _is_money_news(occasion, order, payments)
+    return _matches_payments(occasion, order, payments)
 
 
 def _is_still_unpaid(occasion: NotificationKind, order: Order, at: datetime) -> bool:
@@ -360,7 +360,7 @@ def _is_still_unpaid(occasion: NotificationKind, order: Order, at: datetime) -> 
     return order.status is OrderStatus.EXPIRED
 
 
-def _is_parcel_news(occasion: NotificationKind, order: Order) -> bool:
+def _matches_fulfilment(occasion: NotificationKind, order: Order) -> bool:
     """Check the news of a tracking number, or that the order is shipped or ready."""
     awaits_hand_over = order.fulfilment_status is FulfilmentStatus.SHIPPED
     if occasion is NotificationKind.TRACKING_SET:
@@ -370,7 +370,9 @@ def _is_parcel_news(occasion: NotificationKind, order: Order) -> bool:
     return True
 
 
-def _is_money_news(occasion: NotificationKind, order: Order, payments: Sequence[Payment]) -> bool:
+def _matches_payments(
+    occasion: NotificationKind, order: Order, payments: Sequence[Payment]
+) -> bool:
     """Check the news of money that came or was reversed. Any other occasion stays true."""
     if occasion is NotificationKind.PAID:
         return _needs_receipt(order, payments)

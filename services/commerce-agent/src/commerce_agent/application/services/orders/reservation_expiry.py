@@ -137,7 +137,7 @@ async def _end_or_extend(
 
 
 async def _schedule_next_step(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
-    """Watch the order's proof of payment, and then its next expiry or else its rest."""
+    """Watch the order's proof of payment, and then its next expiry or else its balance."""
     await watch_proof(uow, order, at=at)
     if order.holds_stock and order.expires_at is not None:
         await uow.tx.enqueue(expiry_task(order))

@@ -68,7 +68,8 @@ async def reverse_refund(
     parts = [part for payout in payouts.values() for part in payout.parts]
     amounts = Counter[OrderId]()
     for part in parts:
-        amounts += Counter({part.order_id: part.amount})
+        if part.amount > 0:
+            amounts[part.order_id] += part.amount
     status_before = {part.order_id: part.status for part in parts}
     orders = await lock_orders(uow, amounts)
     repaid = {

@@ -88,7 +88,7 @@ async def refund_order(
     at = await uow.now()
     held = order.held_by_courier.amount - order.advanced if order.is_paid_by_customer else 0
     sources, first = await _refund_sources(uow, order, request, held=held, first=first)
-    amount = _refund_amount(order, request, sources, held=held)
+    amount = _accept_request(order, request, sources, held=held)
 
     missing = amount - sum(_refundable(receipt, order) for receipt in sources)
     if held and missing > 0:
@@ -126,10 +126,10 @@ async def _refund_sources(
     return spare, first
 
 
-def _refund_amount(
+def _accept_request(
     order: Order, request: RefundRequest, sources: Sequence[Payment], *, held: int
 ) -> int:
-    """Return the amount to refund, and note its items. Raises `BadRefund`, `BadRefundItems`."""
+    """Note the items on the order, and return the amount. Raises `BadRefund`, `BadRefundItems`."""
     if request.items is not None:
         if not order.is_paid_by_customer:
             raise BadRefundItems("Items can be refunded only on a paid order. Refund an amount.")
