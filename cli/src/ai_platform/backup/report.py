@@ -38,7 +38,8 @@ def describe_upload(name: str, missing_media: Collection[str]) -> str:
     if BackupSettings().backup_settings_file is None:
         lines.append(
             "It has the keys but no other settings, because BACKUP_SETTINGS_FILE is not set. "
-            "With Compose, run this command again in the service daily-backup, which saves .env."
+            "Set it to your settings file, if you have one. With Compose, run this command "
+            "again in the service daily-backup, which saves .env."
         )
     return "\n".join(lines)
 
