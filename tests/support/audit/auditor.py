@@ -7,7 +7,28 @@
 
 Each call looks only at the tenants whose rows or calls have changed since the last one. The rules
 over the database are the product's own (`ai_platform.audit`); here stand those that need to know
-what went in and what came out.
+what went in and what came out:
+
+- `webhook-lost`: Every webhook that got a 2xx is in the inbox, under its tenant.
+- `waha-call-unknown`: Only committed messages are sent to WAHA.
+- `send-called-twice`: A message is sent by at most one call that may have succeeded; a repeated
+  notification by at most two.
+- `send-called-out-of-order`, `send-called-early`: Send calls are made in commit order, one at a
+  time.
+- `send-called-unclaimed`: No send call precedes its claim.
+- `send-sent-by-nobody`: Every message marked as sent has a call to WAHA.
+- `callback-call-unknown`, `callback-call-unwritten`: A receiver gets only committed callbacks, and
+  no more calls than recorded attempts.
+- `callback-said-otherwise`, `callback-called-early`: A callback has the job's own status, and
+  arrives after the job finished.
+- `callback-taken-by-nobody`: Every delivery marked as delivered was received.
+- `llm-use-of-another-day`: Model usage counts on the day it occurred, in the shop's time zone.
+- `waha-to-no-person`: No WAHA call targets a chat that is not with a person.
+- `canary-in-row`, `canary-in-prompt`, `canary-in-reply`, `canary-in-log`: A marker word of one
+  tenant appears in no other tenant's rows (any text, JSON or binary column), prompts or replies,
+  and in no log.
+- `secret-in-prompt`, `secret-in-log`: No prompt or log contains a key or secret.
+- `text-in-log`, `phone-in-log`: No log contains a message text or a customer's phone number.
 """
 
 from collections import defaultdict

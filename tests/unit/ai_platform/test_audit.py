@@ -7,6 +7,7 @@ from pathlib import Path
 from ai_platform.audit.audit import RULES
 from ai_platform.audit.rules import Bounds, Rule, Violation
 from shared.kernel.ids import new_id
+from tests.support.audit import auditor
 
 ROOT = Path(__file__).parents[3]
 SUPPORT = ("auditor", "audit_ledgers", "audit_texts")
@@ -41,7 +42,12 @@ def test_every_rule_is_explained_and_every_explanation_has_its_rule() -> None:
         line for line in _read("docs/operations/audit.md").splitlines() if line.startswith("| `")
     ]
     explained = set(re.findall(r"`([a-z]+(?:-[a-z]+)+)`", "".join(t.split("|")[1] for t in tables)))
-    assert explained == {rule.name for rule in RULES} | _rules_of_the_tests_alone()
+    assert explained == {rule.name for rule in RULES}
+
+
+def test_the_auditor_explains_each_rule_that_only_the_tests_have() -> None:
+    explained = set(re.findall(r"`([a-z]+(?:-[a-z]+)+)`", auditor.__doc__))
+    assert explained == _rules_of_the_tests_alone() - {rule.name for rule in RULES}
 
 
 def _rules_of_the_tests_alone() -> set[str]:

@@ -1,5 +1,15 @@
 """Random days of a shop, checked after each step against a model of its money, stock and profit.
 
+The test plays random orders, receipts, corrections, returns, refunds, reversals, couriers' payouts,
+moves, expenses, other income and price changes. A made-up bank reports its transfers by REST, feed
+and file: late, repeatedly and in any order.
+
+After every second step the test runs the money rules, and checks that no earlier day's figures have
+moved. It compares totals, money, stock, net profit, best sellers and spending with a plain model,
+which prices each corrected basket on the terms of its order. Each account must equal a list of what
+came into it and left it, before and after the daily sums are refreshed, and each reported transfer
+must be stored once. At the end it takes each order's and return's next step until all have ended.
+
 ``MONEY_SEEDS=100-110`` plays other days. A failure prints the steps that led to it, and ``-rP``
 shows how often each step and case happened.
 """
