@@ -11,7 +11,7 @@ from pathlib import Path
 from random import Random
 
 from bench.checkout import Outcome, check_out
-from bench.report import Row, row
+from bench.report import Row, invariant, row
 from bench.runner import Options
 from commerce_agent.domain.services.delivery.places import Place, find_places, split_places
 from commerce_agent.domain.services.delivery.regions import Level, Region, children, postal_codes
@@ -137,7 +137,7 @@ class Addresses:
         regions = [each for city in cities() for each in (city, *children(city))]
         failed = [each.label for each in regions if not works_as_zone(each)]
         note = f"of {len(regions)}. {'; '.join(failed)}"
-        rows = [row("addresses.zones_misread", [len(failed)], note=note)]
+        rows = [invariant("addresses.zones_misread", len(failed), note=note)]
         for group, styles in GROUPS.items():
             count = options.count(PER_STYLE)
             generated = (each for style in styles for each in generate(style, count, SEED))
