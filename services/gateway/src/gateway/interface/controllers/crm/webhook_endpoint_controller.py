@@ -139,8 +139,8 @@ async def replay_endpoint(
 ) -> ReplayResponse:
     """Replay the events that a webhook endpoint missed since a given time.
 
-    This covers failed deliveries and events that occurred while the endpoint was disabled, up to
-    1000 of each. Call again for the rest.
+    This covers failed deliveries and events that it was never sent, up to 1000 of each. Such
+    events occurred while it was disabled, or before it subscribed to them. Call again for the rest.
     """
     replayed = await endpoints.replay_failed(tenant, endpoint_id, since=body.since)
     return ReplayResponse(replayed=replayed)
