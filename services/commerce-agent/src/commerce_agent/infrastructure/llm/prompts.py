@@ -47,7 +47,7 @@ _TONES: Final = {
 }
 
 _MAX_EARLIER_MESSAGES: Final = 8
-_MAX_EARLIER_LENGTH: Final = 60
+_MAX_EARLIER_TOTAL_LENGTH: Final = 800
 
 SHOP_WROTE_FIRST: Final = "(The shop wrote first.)"
 VOICE_NOTE: Final = "(You cannot hear this voice message. Ask the customer to type what it says.)"
@@ -88,11 +88,20 @@ def turn_data(turn: Turn, language: str, overview: str) -> str:
 
 
 def earlier_note(texts: Sequence[str]) -> str:
-    """Summarise older customer messages by shortening each of them."""
-    snippets = (
-        " ".join(text.split())[:_MAX_EARLIER_LENGTH] for text in texts[-_MAX_EARLIER_MESSAGES:]
-    )
-    return "; ".join(each for each in snippets if each)
+    """List older customer messages, with a mark in place of each that does not fit.
+
+    No message is cut, because a model would take the start of an address for all of it.
+    """
+    newest_first = []
+    remaining = _MAX_EARLIER_TOTAL_LENGTH
+    for text in reversed(texts[-_MAX_EARLIER_MESSAGES:]):
+        line = " ".join(text.split())
+        if len(line) > remaining:
+            newest_first.append("[…]")
+        elif line:
+            newest_first.append(line)
+            remaining -= len(line)
+    return "; ".join(reversed(newest_first))
 
 
 def repair_note(problems: tuple[str, ...]) -> str:
