@@ -21,6 +21,7 @@ def test_every_file_is_a_page_and_in_the_contents():
     assert listed == list(TOPICS)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("path", PAGES, ids=lambda path: path.stem)
 def test_bold_words_are_the_consoles_own_and_no_route_is_named(path):
     labels = {text for files in translations().values() for text in files.values()}
