@@ -37,6 +37,8 @@ _SAMPLED = 1
 """Faults of each scenario in the short part."""
 _SOON = 10.0
 """Seconds after which what a planted mistake has lost counts as lost."""
+_IDLE = 7.0
+"""Seconds: longer than the services' poll of the installation's state."""
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -87,6 +89,13 @@ async def test_the_same_run_crosses_the_same_boundaries(
     simplest: Enumeration, recording: Recording
 ) -> None:
     assert (await simplest.record()).boundaries == recording.boundaries
+
+
+async def test_idle_services_cross_no_boundary(laboratory: Laboratory) -> None:
+    """Timer-driven work that is listed in a slow run cannot be hit in a faster one."""
+    async with laboratory.run(services=(*SERVICES, "llm-worker")) as run:
+        await asyncio.sleep(_IDLE)
+        assert run.boundaries() == []
 
 
 async def test_crash_just_after_a_commit_or_call_is_recovered(

@@ -7,8 +7,8 @@ A boundary is (stage, ordinal, operation). The stage is the work that the asynci
 product names its tasks (``conversation.turn #1``, ``send #2``, ``inbox-flusher``), or the request
 that uvicorn answers, or ``shortcut``; the ordinal counts its boundaries from 1. Not counted is
 
-- what runs by the clock alone: heartbeats, wake-ups, renewals, sweeps, the look at channels that a
-  start begins with;
+- what runs by the clock alone: heartbeats, wake-ups, renewals, sweeps, the poll of the
+  installation's state, the look at channels that a start begins with;
 - what only prepares a statement: connecting and the new session's settings, catalogue look-ups,
   ``BEGIN``, the tenant or role of a transaction, ``ROLLBACK``. Dying there is dying before the
   statement; and which statement opens the pool's next connection is chance;
@@ -94,7 +94,7 @@ class BoundaryPlan:
 
 _BY_THE_CLOCK = (
     "cancelled jobs", "channel.repair", "gateway-", "heartbeat-", "hints of ", "lease", "waker",
-    "session.check", "model.check", "bank_feed.poll",
+    "session.check", "model.check", "bank_feed.poll", "standby",
 )  # fmt: skip
 _POLLING = ("consume ", "relay of ")
 _PREFIX = re.compile(r"(?<=^relay of ).*\.")
