@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, func, select
+from sqlalchemy import ColumnElement, Select, any_, func, select
 
 from commerce_agent.application.queries.order_queries import MAX_COUNT, OrderOverview
 from commerce_agent.application.queries.packing_queries import (
@@ -76,7 +76,9 @@ def waiting_orders(tenant_id: TenantId | ColumnElement[Any], which: PackingFilte
         orders.c.fulfilment_status == FulfilmentStatus.SHIPPED,
         (orders.c.tracking == "") | is_booked,
     )
-    is_waiting = orders.c.id.in_(of_shop.where(TO_SEND).union_all(not_sent))
+    waiting = of_shop.where(TO_SEND).union_all(not_sent)
+    # With IN, PostgreSQL may join these few ids with a scan of all orders.
+    is_waiting = orders.c.id == any_(func.array(waiting.scalar_subquery()))
     query = select(orders).where(orders.c.tenant_id == tenant_id, is_waiting, ~orders.c.is_test)
     if which.is_pick_up is not None:
         query = query.where(_IS_PICK_UP if which.is_pick_up else ~_IS_PICK_UP)
