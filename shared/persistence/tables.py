@@ -296,7 +296,9 @@ ACTIVITY = (
     " 'conversation.handed_over', 'conversation.moved', 'conversation.assigned',"
     " 'conversation.labelled', 'conversation.unlabelled')"
 )
-"""The events that staff see in a conversation's timeline."""
+"""The events of a conversation's timeline. It is the predicate of their index."""
+SHOWN_ACTIVITY = f"{ACTIVITY} AND body ->> 'is_outage' IS DISTINCT FROM 'true'"
+"""Those that staff see and reports count. A model's outage appears as its pause alone."""
 
 _CALLER_NAME = (  # as PostgreSQL prints it, because alembic cannot compare defaults that are null
     "NULLIF(((NULLIF(convert_from(decode(current_setting('app.actor'::text, true), 'hex'::text),"

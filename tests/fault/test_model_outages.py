@@ -14,6 +14,8 @@ from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.services.customer_texts.system import hand_over_line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
+from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.health.checks import read_health
 from shared.health.models import ModelFailure
@@ -102,7 +104,7 @@ async def test_after_a_top_up_the_ai_answers_those_whom_no_person_took(path):
     assert await faults(path) == [(ProblemKind.MODEL_OUTAGE, ModelFault.NO_CREDIT)]
     assert await ticket_statuses(path) == ["open"]
     assert (await path.conversation())["waiting_since"] is not None
-    assert await path.count("domain_events", "name = 'conversation.handed_over'") == 0
+    assert await path.count("domain_events", "name = 'conversation.handed_over'") == 3
 
     await sweep(path, after=3 * 3600)
     respond(path, Say(ANSWER))
@@ -115,6 +117,18 @@ async def test_after_a_top_up_the_ai_answers_those_whom_no_person_took(path):
     assert [await path.owner(chat) for chat in (TYPED, TAKEN)] == ["paused", "person"]
     assert path.said(TAKEN) == [STAFF_WILL_ANSWER]
     await assert_clean(path)
+
+
+async def test_the_timeline_and_reports_leave_out_the_hand_over_of_an_outage(path):
+    respond(path, NO_CREDIT)
+    await write(path)
+
+    chat = await path.conversation_id(CUSTOMER)
+    timeline = await SqlConversationQueries(path.work.database).activity(path.shop.id, chat)
+    assert [event.name for event in timeline.data] == ["conversation.paused"]
+    assert await SqlReportTotals(path.work.database).refresh(path.shop.id, seconds=60)
+    assert await path.count("report_totals", "metric <> 'hand_overs'") > 0
+    assert await path.count("report_totals", "metric = 'hand_overs'") == 0
 
 
 async def test_probes_back_off_and_a_busy_provider_ends_no_outage(path):

@@ -50,17 +50,29 @@ async def deliver(platform, shop, *webhooks):
         assert await platform.work() == []
 
 
-async def a_handed_over_chat(platform, shop):
+async def a_handed_over_chat(platform, shop, *, is_outage=False):
     await deliver(platform, shop, HOOKS.message("Halo"))
     chat = await platform.db.fetchval("SELECT id FROM conversations WHERE tenant_id = $1", shop.id)
     async with SqlUnitOfWork(platform.agent.work.database, shop.id) as uow:
         conversation = await uow.conversations.get(chat)
-        conversation.hand_over(HandOver(reason="complaint", summary=""), at=await uow.now())
+        if is_outage:
+            conversation.pause_for_model(cause="llm_budget_spent", at=await uow.now())
+        else:
+            conversation.hand_over(HandOver(reason="complaint", summary=""), at=await uow.now())
         conversation.attend(at=await uow.now())
         conversation.settle(oldest_waiting=None)
         await uow.commit()
     assert await platform.work() == []
     return chat
+
+
+async def test_a_models_outage_gives_no_alert_for_each_chat(platform, shop):
+    owner = await a_browser(platform, shop, "owner")
+
+    await a_handed_over_chat(platform, shop, is_outage=True)
+    await platform.retry()
+
+    assert owner.alerts == []
 
 
 @pytest.mark.quick

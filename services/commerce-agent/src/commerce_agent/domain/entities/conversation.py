@@ -228,7 +228,16 @@ class Conversation(Aggregate):
         )
 
     def pause_for_model(self, *, cause: str, at: datetime) -> None:
-        """Pause the AI until the shop's model works again. Messages stay unanswered."""
+        """Pause the AI until the shop's model works again. Messages stay unanswered.
+
+        A hand-over comes first, because programs call staff on that event.
+        """
+        self._set_owner(Owner.PERSON, HANDED_OVER + cause, at)
+        self._record(
+            ConversationHandedOver(
+                **self._event_fields(at), reason=cause, owner_epoch=self.owner_epoch, is_outage=True
+            )
+        )
         self._set_owner(Owner.PAUSED, MODEL_OUTAGE, at)
         self.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
         self.waiting_since = self.waiting_since or at

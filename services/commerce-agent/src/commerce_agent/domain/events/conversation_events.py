@@ -106,6 +106,11 @@ class ConversationHandedOver(ConversationEvent):
 
     reason: str
     owner_epoch: int
+    is_outage: bool = False
+    """The shop's model cannot answer, and `ConversationPaused` follows at once.
+
+    Only programs need this event. Alerts, reports and the timeline go by the pause.
+    """
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -158,6 +158,8 @@ def _subject(kind: AlertKind, event: Row[Any]) -> UUID | None:
     """Return what the event's alert is about, or ``None`` if it calls for no alert."""
     if event.body.get("at_counter"):
         return None
+    if event.body.get("is_outage"):
+        return None  # an outage has one alert for all chats
     if kind is AlertKind.CASH_ORDER:
         is_cash = event.body.get("payment_method") in (PaymentMethod.CASH, PaymentMethod.COD)
         return UUID(event.body["order_id"]) if is_cash else None

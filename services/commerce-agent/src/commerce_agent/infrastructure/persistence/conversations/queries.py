@@ -47,7 +47,7 @@ from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.metadata import sql_list
-from shared.persistence.tables import ACTIVITY
+from shared.persistence.tables import SHOWN_ACTIVITY
 from shared.persistence.unit_of_work import Transaction
 
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
@@ -174,7 +174,7 @@ _ACTIVITY = text(
     f"""
     SELECT id, name, body, occurred_at FROM domain_events
     WHERE tenant_id = :tenant AND conversation_key = :conversation
-      AND {ACTIVITY} AND id < :id
+      AND {SHOWN_ACTIVITY} AND id < :id
     ORDER BY id DESC LIMIT :limit
     """  # noqa: S608 - only our own condition is put in
 )

@@ -12,7 +12,7 @@ from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_
 from commerce_agent.infrastructure.persistence.reports.order_facts import ORDER_FIGURES
 from commerce_agent.infrastructure.persistence.reports.return_facts import RETURN_FIGURES
 from shared.persistence.metadata import sql_list
-from shared.persistence.tables import ACTIVITY
+from shared.persistence.tables import SHOWN_ACTIVITY
 
 CHANGED: Final = """
     changed AS (
@@ -47,7 +47,7 @@ _ACTIVITY = f"""
             UNION ALL
             SELECT occurred_at, CASE name WHEN 'conversation.handed_over' THEN 'hand_overs'
                                           ELSE 'taken_over' END, body ->> 'reason', 1
-            FROM domain_events WHERE conversation_key = c.id::text AND {ACTIVITY}
+            FROM domain_events WHERE conversation_key = c.id::text AND {SHOWN_ACTIVITY}
               AND name IN ('conversation.handed_over', 'conversation.taken_over')
             UNION ALL
             SELECT s.* FROM turns t, LATERAL (
