@@ -174,6 +174,8 @@ class LlmSettings(Group):
     circuit_breaker_success_threshold: int = Field(default=2, ge=1)
     circuit_breaker_timeout_seconds: Seconds = timedelta(seconds=60)
     job_default_max_retries: int = Field(default=3, ge=0, le=20)
+    job_refusal_is_result: bool = True
+    """False takes "I can't help with that" for an invalid response, as 0.4.0 did."""
 
 
 class WahaSettings(Group):
@@ -247,6 +249,8 @@ class HttpSettings(Group):
     """Creates demo credentials. Rejected together with a non-loopback host."""
     cash_book_lists_expenses: bool = True
     """False lists only payments in the API's cash book, as 0.3.0 did, unless kinds are chosen."""
+    import_detects_sale_prices: bool = True
+    """False leaves sale prices unread in REST and CLI imports, as 0.4.0 did, unless mapped."""
     media_dir: Annotated[Path | None, BeforeValidator(_blank_is_unset)] = None
     """Folder for product images and chat attachments, shared by all services.
 

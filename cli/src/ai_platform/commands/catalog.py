@@ -120,6 +120,7 @@ def _import_options(
         parse_mapping,
     )
     from commerce_agent.domain.services.imports.number_format import NumberFormat
+    from shared.config.settings import HttpSettings
 
     return ImportOptions(
         columns=parse_mapping(columns),
@@ -127,6 +128,7 @@ def _import_options(
         number_format=NumberFormat(number_format) if number_format else None,
         encoding=encoding,
         repairs=tuple(Repair) if repair else DEFAULT_REPAIRS,
+        detects_sale_prices=HttpSettings().import_detects_sale_prices,
     )
 
 

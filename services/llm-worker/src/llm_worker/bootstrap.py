@@ -118,7 +118,8 @@ async def build(
             desk=running.desk,
             news=CacheJobNotifier(cache),
             processing=ProcessingService(
-                SqlLLMSettingsSource(work.database, keys), LangGraphRunner(models.caller)
+                SqlLLMSettingsSource(work.database, keys),
+                LangGraphRunner(models.caller, may_decline=settings.llm.job_refusal_is_result),
             ),
             running=running,
             streams=partial(text_deltas, cache),

@@ -54,7 +54,7 @@ def agents(**changes: object) -> Mapping[AgentType, Agent]:
 class Models:
     """One scripted model for each agent, by the name of its configuration."""
 
-    def __init__(self, **answers: list[Answer]) -> None:
+    def __init__(self, *, may_decline: bool = True, **answers: list[Answer]) -> None:
         self.models = {kind.value: ScriptedModel() for kind in AgentType}
         for name, script in answers.items():
             self.models[name] = ScriptedModel(*script)
@@ -72,7 +72,7 @@ class Models:
             dice=Dice(0.0),
             monotonic=time.monotonic,
         )
-        self.runner = LangGraphRunner(caller, monotonic=time.monotonic)
+        self.runner = LangGraphRunner(caller, monotonic=time.monotonic, may_decline=may_decline)
         self.record = RunRecord()
 
     async def answer(
@@ -196,6 +196,12 @@ async def test_no_pipeline_refuses_an_answer_for_its_wording(text: str) -> None:
     single = Models(main=[text])
     result, _ = await single.runner.run(a_config("main"), "Be brief.", "?", record=single.record)
     assert result == text
+
+
+async def test_only_the_fallback_may_decline_if_refusals_are_no_results() -> None:
+    apology = "Maaf, saya tidak bisa membantu."
+    models = Models(may_decline=False, main=["I can't help with that."], fallback=[apology])
+    assert await models.answer() == (apology, AgentType.FALLBACK)
 
 
 @pytest.mark.parametrize("speaker", ["moderation", "main"])

@@ -50,6 +50,8 @@ class PipelineRun:
     record: RunRecord
     stream: TextStream | None = None
     monotonic: Monotonic = time.monotonic
+    may_decline: bool = True
+    """Whether "I can't help with that" is a result. It may be the requested translation."""
 
     async def ask(
         self,
@@ -94,7 +96,8 @@ class PipelineRun:
             reply.answer.text,
             min_length,
             ended=reply.ended,
-            may_decline=True,  # "I can't help with that" may be the requested translation
+            # the fallback's task is to say what is not possible
+            may_decline=self.may_decline or speaker is AgentType.FALLBACK,
         )
 
     async def filled(

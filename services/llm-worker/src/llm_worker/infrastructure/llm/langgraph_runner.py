@@ -35,9 +35,16 @@ AfterRouter = Literal["main_agent", "followup_agent", "fallback_agent"]
 class LangGraphRunner:
     """Runs job pipelines. One per process: the graph is compiled once and is stateless."""
 
-    def __init__(self, caller: ModelCaller, *, monotonic: Monotonic = time.monotonic) -> None:
+    def __init__(
+        self,
+        caller: ModelCaller,
+        *,
+        monotonic: Monotonic = time.monotonic,
+        may_decline: bool = True,
+    ) -> None:
         self._caller = caller
         self._monotonic = monotonic
+        self._may_decline = may_decline
         self._graph = self._build_multi_agent_workflow()
 
     async def run(
@@ -110,6 +117,7 @@ class LangGraphRunner:
             record=record,
             stream=stream,
             monotonic=self._monotonic,
+            may_decline=self._may_decline,
         )
 
     def _build_multi_agent_workflow(self) -> CompiledStateGraph[Any, Any, Any, Any]:

@@ -140,8 +140,8 @@ def validate_response(
 ) -> ValidationResult:
     """Classify a text as valid, blank, an error message, a refusal, too short or truncated.
 
-    Refusals are recognised in Indonesian and English. With ``may_decline``, as for every job, only
-    the finish reason makes one.
+    Refusals are recognised in Indonesian and English. With ``may_decline``, only the finish reason
+    makes one.
     ``ended`` is the provider's finish reason. ``min_length`` defaults to 1 because short replies
     ("4", "Ya.") are often correct.
     """

@@ -23,6 +23,7 @@ from commerce_agent.domain.services.imports.cells import bare_number
 JOINED: Final = frozenset({"variant", AXIS, "attributes", "text"})
 """Fields that join all of their columns, and that a caller may map several columns to."""
 _NUMERIC: Final = frozenset({"price", OTHER_PRICE, "sale_price", "cost", "on_hand"})
+_SALE: Final = frozenset({"sale_price", "sale_first_day", "sale_last_day"})
 _REPEATABLE: Final = frozenset({"phone", "images", "published", "status", OTHER_PRICE})
 """Fields that are read from all of their columns, unless the caller maps one."""
 _METAFIELD: Final = re.compile(r"metafield|\([a-z_]{3,}\.[a-z_][\w.-]{2,}\)", re.IGNORECASE)
@@ -117,6 +118,9 @@ def match_columns(titles: Sequence[str], layout: Layout, request: ParseRequest) 
         for column in prices:
             if _key(column.title) == "saleprice" and not column.is_mapped:
                 columns[column.index] = replace(column, field="sale_price")
+    options = request.options
+    if not options.detects_sale_prices and "sale_price" not in options.columns.values():
+        columns = list(map(_without_sale, columns))
     return [replace(c, field="variant", is_axis=True) if c.field == AXIS else c for c in columns]
 
 
@@ -162,6 +166,12 @@ def _as_requested(column: Column, request: ParseRequest) -> Column:
             return replace(column, field=column.field if is_known else AXIS, rank=_EXPLICIT)
         return replace(column, field=field, rank=_EXPLICIT)
     return column
+
+
+def _without_sale(column: Column) -> Column:
+    if column.field not in _SALE:
+        return column
+    return replace(column, field="", reason="sale prices are read only from a mapped column")
 
 
 def _detect(column: Column, layout: Layout, request: ParseRequest) -> Column:

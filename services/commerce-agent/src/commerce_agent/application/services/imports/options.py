@@ -66,6 +66,8 @@ class ImportOptions:
     encoding: str | None = None
     repairs: tuple[Repair, ...] = DEFAULT_REPAIRS
     """The repairs that the caller accepts."""
+    detects_sale_prices: bool = True
+    """If false, sale prices are read only if ``columns`` names their column."""
 
 
 @dataclass(frozen=True, slots=True)

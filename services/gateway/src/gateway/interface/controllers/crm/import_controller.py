@@ -16,7 +16,7 @@ from commerce_agent.application.services.imports.runner import ImportReport
 from commerce_agent.application.services.imports.undo import UndoReport
 from commerce_agent.domain.services.imports.changes import SkipReason
 from commerce_agent.domain.services.imports.number_format import NumberFormat
-from gateway.crm.dependencies import CurrentCaller, PathTenant, provider
+from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container, provider
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.errors import errors
@@ -193,11 +193,14 @@ async def import_options(
 
 
 async def product_import_options(
+    request: Request,
     options: Annotated[ImportOptions, Depends(import_options)],
     repair: Annotated[
         bool, Query(description="Make the repairs that `repairs` lists, each with a warning.")
     ] = False,
 ) -> ImportOptions:
+    settings = get_container(request).settings.http
+    options = replace(options, detects_sale_prices=settings.import_detects_sale_prices)
     return replace(options, repairs=tuple(Repair)) if repair else options
 
 
