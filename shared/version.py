@@ -2,6 +2,6 @@
 
 from datetime import date
 
-VERSION = "0.5.0"
-RELEASE_DATE = date(2026, 12, 31)
+VERSION = "0.6.0"
+RELEASE_DATE = date(2027, 1, 1)
 """Change it with the version: the warning about an old release counts from it."""

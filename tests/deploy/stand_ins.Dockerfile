@@ -13,13 +13,6 @@ FROM node AS redis
 WORKDIR /data
 ENTRYPOINT ["sh", "-c", "exec gosu redis \"$@\" --protected-mode no", "sh"]
 
-# What a floating tag may have given a server: a version above the one that is pinned.
-FROM redis AS newer-redis
-COPY --chmod=755 <<'END' /usr/local/bin/redis-server
-#!/bin/sh
-[ "$1" = --version ] && echo "Redis server v=8.99.0" || exec /usr/bin/redis-server "$@"
-END
-
 FROM node AS rabbitmq
 ENV PATH=/usr/lib/rabbitmq/bin:$PATH HOME=/var/lib/rabbitmq LANG=C.UTF-8
 RUN mkdir -p /etc/rabbitmq/conf.d && echo "log.console = true" >/etc/rabbitmq/conf.d/10-defaults.conf

@@ -12,7 +12,7 @@ from packaging.requirements import Requirement
 from tests.images.buildah import BASE_PACKAGES, SUITE, bootstrap_debian
 from tests.support.servers.compose import OURS, ROOT, TEXT, load
 
-PREVIOUS_RELEASE = "abef6fd1"
+PREVIOUS_RELEASE = "9fb715cf"
 BUCKET_IMAGE = "chrislusf/seaweedfs:4.18"
 _SERVICES = load(dict.fromkeys(re.findall(r"\$\{(\w+):\?", TEXT), "secret"))["services"]
 PINNED = {name: _SERVICES[name]["image"] for name in ("postgres", "redis", "rabbitmq", "caddy")}
@@ -22,12 +22,6 @@ _TAGS = (
     ("python", _BASE_IMAGE),
     ("node", "node:22-bookworm"),
     ("bucket", BUCKET_IMAGE),
-    # the previous release's floating tags
-    ("python", "python:3.11-slim-bookworm"),
-    ("postgres", "pgvector/pgvector:pg18-trixie"),
-    ("newer-redis", "redis:8"),
-    ("rabbitmq", "rabbitmq:4"),
-    ("caddy", "caddy:2"),
 )
 _FILE = Path(__file__).with_name("stand_ins.Dockerfile")
 _SERVERS = "redis-server,rabbitmq-server,gosu,nodejs,python3,curl"

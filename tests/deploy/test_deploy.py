@@ -86,10 +86,7 @@ def test_upgrade(shop: Installation) -> None:
     assert any(backup in key for key in shop.bucket_keys())
     assert "The simulated chat was answered" in output
     assert shop.query("SELECT slug FROM tenants") == SHOP
-    assert shop.image_name("caddy") == PINNED["caddy"]
-    if shop.engine.enter:  # of the stand-ins, only the floating Redis is newer than the pinned one
-        names = [shop.image_name(service) for service in ("postgres", "rabbitmq", "redis")]
-        assert names == [PINNED["postgres"], PINNED["rabbitmq"], "redis:8"]
+    assert {service: shop.image_name(service) for service in PINNED} == PINNED
     assert "llm-worker-2" in shop.containers()
     _assert_sells(shop)
 

@@ -142,7 +142,9 @@ class ReceivablesResponse(PageOf[ReceivableResponse]):
     """One page of what customers and couriers owe. The count and the sums cover all pages."""
 
     count: int
-    total: MoneyAmount
+    total: MoneyAmount = Field(
+        description="The sum of the rows' `amount_due`, less the `paid_ahead` of the `couriers`."
+    )
     overdue: MoneyAmount
     held_by_couriers: MoneyAmount = Field(
         description="A part of `total`. Without a filter, it is less what payouts have left over."
