@@ -31,6 +31,12 @@ async def read_day(read, day: date):
     return _plain(found | {"cash-book": totals})
 
 
+async def read_balances(read):
+    """Return each money account's balance, by its id. Releases before 0.5.0 have no accounts."""
+    accounts = (await read("/money-accounts"))["data"]
+    return {account["id"]: _plain(account["balance"]) for account in accounts}
+
+
 def _plain(value):
     """Reduce money to its amount, and leave out dates, which move with the installation."""
     if isinstance(value, list):

@@ -36,7 +36,7 @@ from tests.support.fakes.receiver import Receiver, Reply
 from tests.support.fakes.waha_webhooks import Webhooks
 from tests.support.servers.processes import commands
 from tests.support.servers.stack import PASSWORD, QUICK, a_product, until
-from tests.support.servers.up import Up, ai_platform
+from tests.support.servers.up import COMMAND, Up, ai_platform
 
 PICTURE = base64.b64decode(
     "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=="
@@ -115,6 +115,8 @@ class Installation:
     tea: Shop
     llm: FakeLlm
     """The tea shop's own model."""
+    before_stop: list[Callable[[], Awaitable[None]]]
+    """What `leave_work` does last before it stops the workers."""
 
 
 async def sell(shop: Shop, midtrans: FakeMidtrans, receiver: Receiver) -> dict[str, Any]:
@@ -155,7 +157,13 @@ async def connect_model(tea: Shop, llm: FakeLlm) -> None:
     await tea.call("PATCH", tea.base, {"llm_config_name": "own"})
 
 
-async def leave_work(shop: Shop, tea: Shop, llm: FakeLlm, receiver: Receiver) -> None:
+async def leave_work(
+    shop: Shop,
+    tea: Shop,
+    llm: FakeLlm,
+    receiver: Receiver,
+    before_stop: list[Callable[[], Awaitable[None]]],
+) -> None:
     """Unfinished work: a turn, a webhook delivery, a send, a notice, an inbox event, a job."""
     llm.script(CallTools(("search_products", {"query": "kopi susu"})), Hang())
     await tea.hears(CHATS["mid_turn"], "ada kopi susu?", answered=False)
@@ -174,9 +182,14 @@ async def leave_work(shop: Shop, tea: Shop, llm: FakeLlm, receiver: Receiver) ->
     await shop.call("POST", path, {"text": "Kami buka jam 8, Kak"})
     await asyncio.sleep(1)
 
-    for pid in commands("ai_platform.embedded.worker"):
-        if f"\nPPid:\t{shop.up.process.pid}\n" in Path(f"/proc/{pid}/status").read_text():
-            os.kill(pid, signal.SIGSTOP)
+    for step in before_stop:
+        await step()
+    [worker] = [
+        pid
+        for pid in commands("ai_platform.embedded.worker")
+        if f"\nPPid:\t{shop.up.process.pid}\n" in Path(f"/proc/{pid}/status").read_text()
+    ]
+    os.kill(worker, signal.SIGSTOP)
     await shop.call("POST", f"{shop.base}/orders/{order['id']}/ship", {"tracking": "JNE-123"})
     await shop.hears(CHATS["agreeing"], "ya", answered=False)
     await shop.call("POST", "/v1/jobs", {"prompt": "Apa kabar?", "config_name": "offline"})
@@ -211,7 +224,8 @@ async def installation(
         env = QUICK | {"MIDTRANS_SERVER_URL": midtrans.url, "OUTBOUND_ALLOW_HOSTS": "127.0.0.1"}
         with (
             tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder,
-            Up(Path(folder) / "data", "--no-demo", env=env | settings) as up,
+            # not forked, so that the worker is its child and reads PYTHONPATH
+            Up(Path(folder) / "data", "--no-demo", env=env | settings, command=COMMAND) as up,
         ):
             up.ready()
             try:
@@ -224,8 +238,9 @@ async def installation(
                     await connect_model(tea, llm)
                     facts = await sell(shop, midtrans, receiver)
                     facts["shops"] = {each.slug: each.facts() for each in (shop, tea)}
-                    leave = partial(leave_work, shop, tea, llm, receiver)
-                    yield Installation(shop, facts, leave, tea, llm)
+                    before_stop: list[Callable[[], Awaitable[None]]] = []
+                    leave = partial(leave_work, shop, tea, llm, receiver, before_stop)
+                    yield Installation(shop, facts, leave, tea, llm, before_stop)
                 save(up.data_dir, facts | {"chats": CHATS, "password": PASSWORD}, output)
             finally:
                 up.process.kill()  # the kernel ends its children, the stopped worker too

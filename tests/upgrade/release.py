@@ -4,7 +4,8 @@ Each has two shops. Besides finished sales it holds work that was waiting: a "ya
 turn in the middle of its journal, a staff reply, a shipping notice, a webhook delivery and a job.
 Release 0.2 has a third shop, on the Cloud API. Release 0.3 has a fourth, with deposits,
 corrections, returns and a waiting courier booking. Release 0.4 adds expenses, returns of COD
-orders, chats that wait for an answer, and a backup in a bucket.
+orders, chats that wait for an answer, and a backup in a bucket. Release 0.5 adds bank lines, a
+courier's partial payout, a waiting deal, and a turn with pending tool calls.
 """
 
 import asyncio
@@ -74,7 +75,8 @@ RELEASE_0_1 = Release("0.1.0", commit="e01e2490", schema="0033")
 RELEASE_0_2 = Release("0.2.0", commit="90c79c36", schema="0074")
 RELEASE_0_3 = Release("0.3.0", commit="7f0af138", schema="0109")
 RELEASE_0_4 = Release("0.4.0", commit="abef6fd1", schema="0133")
-RELEASES = (RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4)
+RELEASE_0_5 = Release("0.5.0", commit="9fb715cf", schema="0154")
+RELEASES = (RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5)
 
 # The tests of backups use the oldest release.
 FACTS = RELEASE_0_1.facts
@@ -298,7 +300,8 @@ class Running:
             SELECT NOT EXISTS (
                 SELECT FROM queue_messages
                 WHERE available_at < now()
-                  OR kind NOT IN ('payment.check', 'channel.repair', 'shipment.sync')
+                  OR kind NOT IN ('payment.check', 'channel.repair', 'shipment.sync',
+                                  'bank_lines.match')
                   AND available_at < now() + interval '1 minute')
               AND NOT EXISTS (
                 SELECT FROM webhook_endpoints p JOIN domain_events e USING (tenant_id)

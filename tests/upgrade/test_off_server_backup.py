@@ -42,6 +42,7 @@ from tests.upgrade.release import (
     FILES,
     KEYS,
     RELEASE_0_4,
+    RELEASE_0_5,
     install,
     load,
     open_servers,
@@ -528,8 +529,8 @@ async def test_up_uploads_before_a_migration_and_daily_and_comes_back():
         assert (folder / "new" / picture).read_bytes() == FILES[picture]
 
 
-async def test_a_backup_that_release_0_4_uploaded_is_restored(bucket, folder):
-    release = RELEASE_0_4
+@pytest.mark.parametrize("release", [RELEASE_0_4, RELEASE_0_5], ids=lambda r: r.name)
+async def test_a_backup_that_a_release_uploaded_is_restored(release, bucket, folder):
     uploaded = release.folder / "bucket"
     for path in uploaded.rglob("*.age"):
         bucket.put(path.relative_to(uploaded).as_posix(), path.read_bytes())

@@ -26,7 +26,7 @@ from tests.upgrade.books import SHOP_ZONE, as_recorded, read_day, read_order
 from tests.upgrade.make_fixture import ORDER
 from tests.upgrade.make_fixture_0_2 import ADDRESS, rupiah
 from tests.upgrade.make_fixture_0_4 import UNSENT_RECAP
-from tests.upgrade.release import RELEASE_0_3, RELEASE_0_4, Running
+from tests.upgrade.release import RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, Running
 
 PAGES = ("", "orders", "inbox", "customers", "products", "payments/cash-book", "reports")
 PAGES += ("settings/audit-log", "settings/team", "settings/shipping")
@@ -159,7 +159,7 @@ async def trading(data_dir, servers, postgres, version, code):
         await asyncio.to_thread(up.__exit__)
 
 
-@pytest.mark.parametrize("release", [RELEASE_0_4, RELEASE_0_3], ids=lambda r: r.name)
+@pytest.mark.parametrize("release", [RELEASE_0_5, RELEASE_0_4, RELEASE_0_3], ids=lambda r: r.name)
 async def test_a_release_trades_on_todays_schema_and_today_goes_on(
     release, old_code, old_data_dir, folder, servers
 ):
@@ -186,7 +186,7 @@ async def test_a_release_trades_on_todays_schema_and_today_goes_on(
             await new.post(f"/orders/{unpaid}/corrections", name="Bu Rina")
             await new.post("/expenses", amount=rupiah(5_000), category="rent", method="cash")
             booking = await new.book(paid)
-            if release is RELEASE_0_4:
+            if release is not RELEASE_0_3:
                 await new.leave_a_turn("6281255500004@c.us")
             await new.dresses.couriers_followed()
             delivered = await new.deliver_by_cod()
@@ -200,7 +200,7 @@ async def test_a_release_trades_on_todays_schema_and_today_goes_on(
             for shop in (old.coffee, old.dresses):
                 await old.read_all_lists(shop)
                 await old.open_console(shop)
-            if release is RELEASE_0_4:
+            if release is not RELEASE_0_3:
                 await old.confirm(old.coffee, "6281255500002@c.us")
                 await until(lambda: servers.waha.texts("6281255500004@c.us"), seconds=90)
                 await old.confirm(old.tea, "6281255500004@c.us")

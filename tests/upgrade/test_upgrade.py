@@ -22,16 +22,18 @@ from tests.support.fakes.receiver import verified
 from tests.support.fakes.waha_webhooks import Webhook
 from tests.support.servers.up import ai_platform
 from tests.support.waiting import until
-from tests.upgrade.books import as_recorded, read_day, read_order
+from tests.upgrade.books import as_recorded, read_balances, read_day, read_order
 from tests.upgrade.kept_rows import changed_rows
 from tests.upgrade.make_fixture import PICTURE
 from tests.upgrade.make_fixture_0_4 import FOR_STAFF, OPEN_CHATS
+from tests.upgrade.make_fixture_0_5 import DEAL_CHAT, LEFT_OVER, PENDING_CALLS_CHAT, bank_line
 from tests.upgrade.release import (
     CHATS,
     RELEASE_0_1,
     RELEASE_0_2,
     RELEASE_0_3,
     RELEASE_0_4,
+    RELEASE_0_5,
     RELEASES,
     Running,
     Servers,
@@ -156,11 +158,12 @@ class TestRelease02(TestRelease01):
 
 @pytest_asyncio.fixture(scope="class", loop_scope="session")
 async def dresses(upgraded):
-    """The dress shop, with its ``orders`` as they were before any test changed one."""
+    """The dress shop, with its ``orders`` and ``balances`` from before any test changed one."""
     shop = upgraded.of("dress-laras")
     ids = shop.facts["order_ids"]
     await shop.couriers_followed()
     shop.orders = {name: await read_order(shop.read, ids[name]) for name in ids}
+    shop.balances = await read_balances(shop.read)
     return shop
 
 
@@ -238,8 +241,11 @@ class TestRelease03(TestRelease02):
         assert len(await dresses.get("/conversations")) > 1
 
 
-class TestRelease04(TestRelease03):
-    release = RELEASE_0_4
+class WithOpenChats(TestRelease03):
+    """The tests of every release since 0.4."""
+
+    region_question: str
+    region_answer: str
 
     async def test_a_yes_confirms_the_open_recap(self, upgraded, dresses):
         [recap] = self.release.facts["last_replies"]["recap"]
@@ -251,23 +257,13 @@ class TestRelease04(TestRelease03):
         assert f"Rp{order['total']['amount']:,}".replace(",", ".") in recap
 
     async def test_a_recap_in_the_journal_is_sent_and_can_be_confirmed(self, upgraded):
-        tea = upgraded.of("teh-sore")
-        chat = OPEN_CHATS["recap_in_journal"]
-        await until(lambda: upgraded.servers.waha.texts(chat), seconds=90)
-        await tea.settled()
-        [recap] = upgraded.servers.waha.texts(chat)
-        assert "Rp36.000" in recap
-
-        await upgraded.says(tea, chat, "ya")
-
-        [order] = await tea.orders_of(chat)
-        assert (order["status"], order["total"]["amount"]) == ("confirmed", 36_000)
+        await check_that_the_recap_sells(upgraded, OPEN_CHATS["recap_in_journal"], 36_000)
 
     async def test_the_customer_can_say_which_region_she_meant(self, upgraded, dresses):
         [question] = self.release.facts["last_replies"]["region"]
-        assert "• Kabupaten Bandung\n• Kota Bandung" in question
+        assert self.region_question in question
 
-        recap = await upgraded.says(dresses, OPEN_CHATS["region"], "Kota Bandung")
+        recap = await upgraded.says(dresses, OPEN_CHATS["region"], self.region_answer)
         assert "Jl. Braga No. 10" in recap
         await upgraded.says(dresses, OPEN_CHATS["region"], "ya")
 
@@ -287,6 +283,12 @@ class TestRelease04(TestRelease03):
         assert answer["text"] in sent
         assert await dresses.get("/knowledge/questions") == []
 
+
+class TestRelease04(WithOpenChats):
+    release = RELEASE_0_4
+    region_question = "• Kabupaten Bandung\n• Kota Bandung"
+    region_answer = "Kota Bandung"
+
     async def test_the_courier_owes_a_whole_parcel_and_the_shop_its_return(self, upgraded, dresses):
         order_id = dresses.facts["order_ids"]["cod_returned"]
         before = dresses.facts["orders"]["cod_returned"]
@@ -304,6 +306,104 @@ class TestRelease04(TestRelease03):
         assert (order["status"], order["amount_due"]) == ("delivered", 0)
         assert await dresses.value(held) == 0
         await check_the_past_days(upgraded)
+
+
+class TestRelease05(WithOpenChats):
+    release = RELEASE_0_5
+    region_question = "kecamatan dan kota mana"
+    region_answer = "kec. Sumur Bandung"
+
+    async def test_accounts_keep_their_balances(self, dresses):
+        # the waiting courier booking is charged to an account that was empty
+        recorded = {key: amount for key, amount in dresses.facts["balances"].items() if amount}
+        assert len(recorded) > 2
+        assert as_recorded(dresses.balances, recorded) == recorded
+
+    async def test_a_new_bank_line_pays_an_order_and_a_known_one_does_not(self, dresses):
+        orders = dresses.facts["orders"]
+        lines = [bank_line(name, orders[name]["total"]) for name in ("paid_by_line", "awaits_line")]
+
+        report = (await dresses.call("POST", "/bank-lines", {"lines": lines})).json()
+
+        assert (report["known"], report["added"], report["paid"]) == (1, 1, 1)
+        for name in ("paid_by_line", "awaits_line"):
+            order = await read_order(dresses.read, dresses.facts["order_ids"][name])
+            assert (order["status"], order["amount_paid"]) == ("paid", orders[name]["total"])
+
+    async def test_an_unexplained_bank_line_can_be_applied_to_its_suggested_order(self, dresses):
+        order_id = dresses.facts["order_ids"]["code_forgotten"]
+        [line] = await dresses.get("/bank-lines?is_explained=false")
+        assert order_id in str(line["suggestions"]["orders"])
+
+        choice = {"orders": [{"order_id": order_id}], "allow_partial": True}
+        await dresses.call("POST", f"/bank-lines/{line['id']}/apply", choice)
+
+        order = await read_order(dresses.read, order_id)
+        assert order["amount_paid"] == line["amount"]["amount"]
+        assert await dresses.get("/bank-lines?is_explained=false") == []
+
+    async def test_the_rest_of_a_partial_payout_settles_its_parcel(self, upgraded, dresses):
+        couriers = (await dresses.read("/receivables"))["couriers"]
+        [courier] = [each for each in couriers if each["name"] == "SiCepat"]
+        rest = dresses.facts["orders"]["partly_paid_out"]["amount_due"] - LEFT_OVER
+        assert (courier["paid_ahead"]["amount"], courier["held"]["amount"]) == (LEFT_OVER, rest)
+
+        payout = {"courier_account_id": courier["account_id"], "amount": rest}
+        await dresses.call("POST", "/courier-payouts", payout)
+
+        order = await read_order(dresses.read, dresses.facts["order_ids"]["partly_paid_out"])
+        assert (order["status"], order["amount_due"]) == ("delivered", 0)
+        assert (await read_balances(dresses.read))[courier["account_id"]] == 0
+        await check_the_past_days(upgraded)
+
+    async def test_the_waiting_deal_can_be_approved_and_confirmed(self, upgraded):
+        tea = upgraded.of("teh-sore")
+        basket = await tea.value("SELECT id FROM orders WHERE deal ->> 'status' = 'waiting'")
+
+        await tea.call("POST", f"/orders/{basket}/deal/approve")
+
+        await check_that_the_recap_sells(upgraded, DEAL_CHAT, 30_000)
+
+    async def test_a_turn_makes_its_pending_calls_and_repeats_no_finished_one(self, upgraded):
+        tea = upgraded.of("teh-sore")
+
+        order = await check_that_the_recap_sells(upgraded, PENDING_CALLS_CHAT, 66_000)
+
+        lines = (await read_order(tea.read, order["id"]))["lines"]
+        assert {line["sku"]: line["quantity"] for line in lines} == {"KS-1": 3, "RB-1": 1}
+        changes = await tea.value(
+            "SELECT array_agg((body ->> 'quantity')::int ORDER BY id) FROM domain_events"
+            f" WHERE name = 'order.line_set' AND body ->> 'order_id' = '{order['id']}'"
+        )
+        assert changes == [2, 2, 2, 3, 1, 0]
+
+    async def test_each_stored_reply_can_still_be_explained(self, upgraded):
+        tea = upgraded.of("teh-sore")
+        await tea.settled()
+        tools = set()
+        for shop in (upgraded.shop, tea):
+            for chat in await shop.get("/conversations"):
+                path = f"/conversations/{chat['id']}/messages"
+                replies = [each for each in await shop.get(path) if each["by"] == "ai"]
+                for reply in replies:
+                    trace = await shop.read(f"{path}/{reply['id']}/why")
+                    tools |= {step["name"] for step in trace["steps"]}
+        assert tools >= {"add_to_order", "ask_staff", "check_stock", "update_order_item"}
+
+
+async def check_that_the_recap_sells(upgraded, chat, total):
+    """Wait for the tea shop's one message in a chat, say yes to it, and return the order."""
+    tea = upgraded.of("teh-sore")
+    await until(lambda: upgraded.servers.waha.texts(chat), seconds=90)
+    await tea.settled()
+    [recap] = upgraded.servers.waha.texts(chat)
+    assert f"Rp{total:,}".replace(",", ".") in recap
+
+    await upgraded.says(tea, chat, "ya")
+
+    [order] = await tea.orders_of(chat)
+    assert (order["status"], order["total"]["amount"]) == ("confirmed", total)
+    return order
 
 
 async def check_the_past_days(upgraded):
