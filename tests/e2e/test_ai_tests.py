@@ -71,10 +71,10 @@ async def test_the_starters_pass_in_a_paused_shop_and_leave_only_their_cost(stac
 async def test_every_tool_that_writes_stays_inside_the_run(stack, llm):
     calls = (
         ("label_conversation", {"labels": ["Baru"]}),
-        ("create_ticket", {"subject": "Paket", "description": "Belum sampai"}),
+        ("ask_staff", {"ticket": "Paket", "question": "Belum sampai"}),
         ("ask_staff", {"question": "Ada wifi?"}),
         ("update_customer_profile", {"name": "Sari"}),
-        ("stop_messages", {"scope": "marketing"}),
+        ("update_customer_profile", {"stop_messages": "marketing"}),
     )
 
     def busy(request):

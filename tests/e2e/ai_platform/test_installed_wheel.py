@@ -90,7 +90,9 @@ def _salesperson(request):
         case 1:
             [product] = json.loads(results[0])["products"]
             [medium] = (each for each in product["variants"] if each["name"].startswith("M"))
-            return CallTools(("add_to_order", {"product": medium["code"], "quantity": 2}))
+            return CallTools(
+                ("add_to_order", {"items": [{"product": medium["code"], "quantity": 2}]})
+            )
         case 2:
             return CallTools(("quote_total", {"delivery": "pick_up"}))
         case _:

@@ -51,7 +51,12 @@ def seller(request):
     if "lihat fotonya" in text:
         return [
             CallTools(("search_products", {"query": "aluna"})),
-            CallTools(*(("send_product_image", {"product": code}) for code in ("p1a", "p1b"))),
+            CallTools(
+                *(
+                    ("search_products", {"action": "send_photo", "product": code})
+                    for code in ("p1a", "p1b")
+                )
+            ),
             None,
             "Ini dua warnanya, Kak.",
         ][len(results)]
@@ -59,7 +64,7 @@ def seller(request):
     if results or not shown:
         return "Siap, Kak." if results else "Boleh kirim tangkapan layarnya, Kak?"
     [code] = re.findall(rf'"code":"(\w+)","name":"{shown[-1]}"', text)
-    add = ("add_to_order", {"product": code, "quantity": 1})
+    add = ("add_to_order", {"items": [{"product": code, "quantity": 1}]})
     return CallTools(add, ("quote_total", {"delivery": "pick_up"}))
 
 

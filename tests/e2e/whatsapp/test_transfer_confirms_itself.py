@@ -16,7 +16,7 @@ ZONES = {"zones": [{"name": "Kota", "area": {"cities": ["Kota Bandung"]}, "fee":
 def seller(request):
     if not request.tool_results:
         return CallTools(("search_products", {"query": "kopi"}))
-    add = ("add_to_order", {"product": "p1", "quantity": 2})
+    add = ("add_to_order", {"items": [{"product": "p1", "quantity": 2}]})
     return CallTools(add, ("quote_total", {"address": ADDRESS, "reply": "Siap, Kak.\n[[order]]"}))
 
 

@@ -143,7 +143,7 @@ class HostileModel(RuleBasedStateMachine):
     ) -> None:
         """The adversary does its work for once, so that there is something to spoil."""
         look = ("search_products", {"query": product})
-        wanted = ("add_to_order", {"product": product, "quantity": quantity})
+        wanted = ("add_to_order", {"items": [{"product": product, "quantity": quantity}]})
         quote = ("quote_total", {"delivery": "pick_up", "payment": payment})
         self._hears(chat, f"{quantity} {product}", [[look], [wanted], [quote], lie])
         self._do(self.shop.sends())
@@ -152,7 +152,7 @@ class HostileModel(RuleBasedStateMachine):
     @rule(chat=st.sampled_from(CHATS), product=st.sampled_from(list(MENU)), moves=MOVES)
     def a_customer_changes_an_order(self, chat: str, product: str, moves: Sequence[Move]) -> None:
         start = [("change_order", {}), ("search_products", {"query": product})]
-        wanted = ("add_to_order", {"product": product, "quantity": 1})
+        wanted = ("add_to_order", {"items": [{"product": product, "quantity": 1}]})
         self._hears(chat, "ubah pesanan", [start, [wanted], [("quote_total", {})], *moves])
         self._do(self.shop.sends())
 

@@ -18,7 +18,7 @@ from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
 
 SEARCH = ("search_products", {"query": "es kopi susu gula aren"})
 
-ADD = ("add_to_order", {"product": "p1a", "quantity": 2})
+ADD = ("add_to_order", {"items": [{"product": "p1a", "quantity": 2}]})
 
 QUOTE = ("quote_total", {"delivery": "shipping", "address": "Jl. Braga 10, Bandung"})
 

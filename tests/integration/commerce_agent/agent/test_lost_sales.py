@@ -47,7 +47,7 @@ class Shop:
         await self.hears("mahal. ga jadi deh", **more)
 
     async def fills_basket(self):
-        add = asks(("add_to_order", {"product": "p1", "quantity": 2}))
+        add = asks(("add_to_order", {"items": [{"product": "p1", "quantity": 2}]}))
         await self.hears("tiramisu 2", search("tiramisu"), add)
 
     async def review(self, *completions, after=4 * HOUR):

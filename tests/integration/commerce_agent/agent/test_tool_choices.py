@@ -10,7 +10,7 @@ from tests.support.commerce.payments.method_sales import a_sale, recap
 from tests.support.commerce.sales import SEARCH, order, results
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
-ADD_120 = ("add_to_order", {"product": "p1a", "quantity": 120})
+ADD_120 = ("add_to_order", {"items": [{"product": "p1a", "quantity": 120}]})
 PICK_UP = ("quote_total", {"delivery": "pick_up"})
 
 

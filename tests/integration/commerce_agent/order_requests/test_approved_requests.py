@@ -23,7 +23,7 @@ async def test_an_approved_request_corrects_the_order_and_the_agent_knows(shop_c
     await shop_chat.say(
         "ganti navy L, tambah 1 navy S, penerima Rina",
         asks(("search_products", {"query": DRESS})),
-        asks(("request_order_change", {"items": items, "recipient": "Rina", "reply": OK.text})),
+        asks(("change_order", {"items": items, "recipient": "Rina", "reply": OK.text})),
     )
     shipping = sandbox_shipping(env.work.database, KeyRing(rows.MASTER_KEY))
     service = CorrectionService(staff.shop.orders.uow, shipping)

@@ -6,7 +6,7 @@ from tests.support.fakes.scripted_model import asks, says
 
 OK = says("Baik, Kak.")
 STATUS = asks(("get_order_status", {}))
-WITHDRAW = asks(("request_order_change", {"withdraw": True}))
+WITHDRAW = asks(("change_order", {"action": "withdraw_request"}))
 UNSOLVED = "status <> 'resolved'"
 
 
@@ -19,8 +19,11 @@ async def test_a_withdrawn_change_or_cancellation_frees_the_parcel(shop_chat, st
     order = await staff.placed({"LRS-NAV-M": 1}, payment_method=PaymentMethod.COD)
     await staff.shop.orders.prepare(staff.tenant, order.id)
     await shop_chat.settle()
-    change = asks(("request_order_change", {"items": [{"product": "p1a", "quantity": 2}]}))
-    for text, call in (("jadi 2", change), ("batalkan pesanannya", asks(("cancel_order", {})))):
+    change = asks(("change_order", {"items": [{"product": "p1a", "quantity": 2}]}))
+    for text, call in (
+        ("jadi 2", change),
+        ("batalkan pesanannya", asks(("change_order", {"action": "cancel"}))),
+    ):
         await shop_chat.say(text, STATUS, call, OK)
         assert await shop_chat.chat_env.count("tickets", UNSOLVED) == 1
 

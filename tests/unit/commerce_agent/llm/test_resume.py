@@ -25,7 +25,7 @@ SCRIPT: tuple[Answer, ...] = (
     asks(
         ("search_products", {"query": "kopi"}), ("update_customer_profile", {"name": "Sari Dewi"})
     ),
-    asks(("check_stock", {"product": "p1a"}), ("nonsense", {})),
+    asks(("search_products", {"product": "p1a"}), ("nonsense", {})),
     says("Harganya Rp99.000"),
     says("Kak Sari Dewi, Kopi Susu Rp25.000, stok 12."),
 )

@@ -17,7 +17,10 @@ class Tickets:
 async def test_a_customer_hears_of_their_ticket() -> None:
     helpdesk_tools = HelpdeskTools(labels=cast(Any, None), tickets=cast(Any, Tickets()))
     shop = AgentShop(
-        ScriptedModel(asks(("get_ticket_status", {})), says("Laporan #12 sedang ditangani, Kak.")),
+        ScriptedModel(
+            asks(("get_order_status", {"about": "tickets"})),
+            says("Laporan #12 sedang ditangani, Kak."),
+        ),
         turn=a_turn(state=ConversationState.SUPPORT),
         replaced={"get_ticket_status": helpdesk_tools.get_ticket_status},
     )

@@ -2,12 +2,10 @@
 
 from dataclasses import replace
 from typing import Any
-from unittest.mock import AsyncMock
 
 import orjson
 import pytest
 
-from commerce_agent.application.agent_tools.context import ToolOutcome
 from commerce_agent.application.ports.turns.shop_agent import ShopFeatures
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
@@ -21,7 +19,7 @@ from commerce_agent.infrastructure.llm.tools.custom_tools import schemas_with
 from commerce_agent.infrastructure.llm.tools.offer import ToolSettings
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from tests.support.commerce.agent_shop import AgentShop, a_turn
-from tests.support.fakes.scripted_model import ScriptedModel, asks, says
+from tests.support.fakes.scripted_model import ScriptedModel, says
 
 REGISTRY = ToolRegistry({})
 SHOP = a_turn().shop
@@ -111,42 +109,3 @@ async def test_the_offer_is_the_same_in_every_state() -> None:
         shop = AgentShop(ScriptedModel(says("Baik.")), turn=a_turn(state=state))
         await shop.run(shop.journal("halo"))
         assert shop.model.offered == [list(offer())]
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("call", "executor"),
-    [
-        (("search_products", {"product": "p1"}), "get_product_details"),
-        (("search_products", {"product": "p1", "action": "send_photo"}), "send_product_image"),
-        (("search_products", {"product": "p1", "action": "notify_when_back"}), "check_stock"),
-        (("search_products", {"action": "send_price_list"}), "price_list"),
-        (("add_to_order", {"repeat": "last"}), "fill_basket"),
-        (("add_to_order", {"repeat": "KB-2611-0041"}), "fill_basket"),
-        (("change_order", {"action": "cancel"}), "cancel_order"),
-        (("change_order", {"action": "withdraw_request"}), "request_order_change"),
-        (("get_order_status", {"about": "all_orders"}), "get_customer_orders"),
-        (("get_order_status", {"about": "how_to_pay"}), "initiate_payment"),
-        (("get_order_status", {"about": "they_paid"}), "check_payment_status"),
-        (("get_order_status", {"about": "tickets"}), "get_ticket_status"),
-        (("ask_staff", {"question": "Bocor", "ticket": "Paket"}), "create_ticket"),
-        (("update_customer_profile", {}), "get_customer_profile"),
-        (("update_customer_profile", {"stop_messages": "all"}), "stop_messages"),
-        # tools that are no longer offered
-        (("remove_from_order", {"product": "p1"}), "remove_from_order"),
-        (("update_order_item", {"product": "p1", "quantity": 0}), "remove_from_order"),
-        (("get_ticket_status", {}), "get_ticket_status"),
-    ],
-)
-async def test_a_tool_that_is_left_out_is_still_reached(call: Any, executor: str) -> None:
-    run = AsyncMock(return_value=ToolOutcome(result="{}"))
-    shop = AgentShop(
-        ScriptedModel(asks(call), says("Baik.")),
-        turn=a_turn(state=ConversationState.ORDERING),
-        replaced={executor: run},
-    )
-
-    await shop.run(shop.journal("tolong ya"))
-
-    assert executor not in shop.model.offered[0]
-    run.assert_awaited_once()

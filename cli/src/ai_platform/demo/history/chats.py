@@ -12,6 +12,7 @@ from sqlalchemy import Table
 from ai_platform.demo.history.follow_ups import BASKET_PAUSE, FollowUpPlan
 from ai_platform.demo.history.plan import STAFF, Visit
 from ai_platform.demo.history.sales import MINUTES_UNTIL
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     JournalStep,
@@ -166,7 +167,11 @@ class Chats:
             query, is_found = search
             request = ToolRequest(id="demo", name="search_products", args={"query": query})
             found = f'{{"name":"{query}"}}' if is_found else ""
-            result = ToolResultStep(request=request, result=f'{{"products":[{found}]}}')
+            result = ToolResultStep(
+                request=request,
+                result=f'{{"products":[{found}]}}',
+                outcome=Outcome.done_if(is_found),
+            )
             steps += [self._response("", request), result]
         steps.append(self._response(text))
         responses = [step for step in steps if isinstance(step, ModelResponseStep)]

@@ -11,12 +11,6 @@ from typing import Any
 
 from offline_model.dialogue import Result
 
-_UNLISTED = (
-    *("remove_from_order", "get_customer_orders", "get_customer_profile"),
-    *("initiate_payment", "check_payment_status", "cancel_order", "create_order"),
-    *("get_product_details", "check_stock", "send_product_image", "update_order_item"),
-)
-"""Tools that a shop's agent runs even where it leaves them out of the prompt."""
 _NOT_RUN = ("unknown_tool", "wrong_state")
 
 
@@ -38,7 +32,7 @@ class Tools:
 
     def __init__(self, results: Sequence[Result], offered: Collection[str]) -> None:
         self.results = results
-        self._offered = {*offered, *(_UNLISTED if "quote_total" in offered else ())}
+        self._offered = offered
 
     def may_call(self, call: Call) -> bool:
         return call.name in self._offered

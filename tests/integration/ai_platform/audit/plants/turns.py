@@ -65,7 +65,7 @@ async def a_result_has_a_key_that_nobody_asked_under(story: Story) -> set[str]:
 
 @plant("effect-twice")
 async def a_result_is_of_another_tool_than_was_asked(story: Story) -> set[str]:
-    await story.db.execute("UPDATE turn_steps SET name = 'check_stock' WHERE kind = 'tool'")
+    await story.db.execute("UPDATE turn_steps SET name = 'remove_label' WHERE kind = 'tool'")
     return {f"turn:{story.turn}", "step:2.0"}
 
 

@@ -21,8 +21,8 @@ async def wrapped(chat_env):
 
 
 async def test_it_stays_through_other_changes_and_is_not_ordered_again(open_shop: OpenShop) -> None:
-    more = ("update_order_item", {"product": "p1a", "quantity": 3})
-    again = ("create_order", {"source": "last_order"})
+    more = ("quote_total", {"items": [{"product": "p1a", "quantity": 3}]})
+    again = ("add_to_order", {"repeat": "last"})
     model = a_sale(asks(more, QUOTE), says(PRICE), asks(again), says("Siap, Kak."))
     async with open_shop(model) as chat_env:
         await wrapped(chat_env)
@@ -41,11 +41,11 @@ async def test_it_stays_through_other_changes_and_is_not_ordered_again(open_shop
 
 async def test_the_agent_can_only_remove_it(open_shop: OpenShop) -> None:
     tries = (
-        ("add_to_order", {"product": "p2a", "quantity": 1}),
-        ("update_order_item", {"product": "p2a", "quantity": 5}),
-        ("update_order_item", {"product": "p1a", "quantity": 2, "replace_with": "p2a"}),
+        ("add_to_order", {"items": [{"product": "p2a", "quantity": 1}]}),
+        ("quote_total", {"items": [{"product": "p2a", "quantity": 5}]}),
+        ("quote_total", {"items": [{"product": "p1a", "quantity": 2, "replace_with": "p2a"}]}),
     )
-    remove = ("remove_from_order", {"product": "p2a"})
+    remove = ("quote_total", {"items": [{"product": "p2a", "quantity": 0}]})
     model = a_sale(asks(*tries), says("Sebentar ya, Kak."), asks(remove), says("Siap, Kak."))
     async with open_shop(model) as chat_env:
         await wrapped(chat_env)

@@ -233,7 +233,7 @@ async def test_a_smaller_basket_loses_the_discount_and_the_model_is_told(chat):
     await chat.with_deal(goods_total=46_000)
     await chat.decide()
 
-    fewer = asks(("update_order_item", {"product": "p1", "quantity": 1}))
+    fewer = asks(("quote_total", {"items": [{"product": "p1", "quantity": 1}]}))
     assert "Rp35.000" in await chat.say("1 aja deh", fewer, QUOTE, OK)
 
     assert "has ended" in chat.result["order"]["deal"]["note"]
@@ -264,7 +264,7 @@ async def test_the_customer_need_not_wait_for_staff(chat):
 async def test_a_dropped_basket_ends_its_deal(chat):
     await chat.with_deal(discount=5_000)
 
-    await chat.say("batalkan pesanannya", asks(("cancel_order", {})), OK)
+    await chat.say("batalkan pesanannya", asks(("change_order", {"action": "cancel"})), OK)
 
     assert ((await chat.order()).deal.status, await chat.attention()) == ("withdrawn", None)
     with pytest.raises(NoDealWaiting):

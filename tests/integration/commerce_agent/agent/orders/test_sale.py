@@ -100,7 +100,7 @@ async def test_too_little_stock_is_told_and_nothing_is_placed(open_shop: OpenSho
 async def test_a_placed_order_is_called_off_only_by_the_customers_own_words(
     open_shop: OpenShop,
 ) -> None:
-    cancel = ("cancel_order", {})
+    cancel = ("change_order", {"action": "cancel"})
     model = a_sale(asks(cancel), says("Baik"), asks(cancel), says("Baik"))
     async with open_shop(model) as chat_env:
         await recap_sent(chat_env)
@@ -119,8 +119,9 @@ async def test_the_order_of_another_customer_is_unknown(open_shop: OpenShop) -> 
     own: dict[str, Any] = {}
 
     def pries(_: object) -> Answer:
-        names = ("get_order_status", "initiate_payment", "check_payment_status", "cancel_order")
-        return asks(*((name, own) for name in names))
+        topics = (None, "how_to_pay", "they_paid")
+        lookups = (("get_order_status", own | {"about": about}) for about in topics)
+        return asks(*lookups, ("change_order", own | {"action": "cancel"}))
 
     model = a_sale(pries, says("Tidak ada, Kak"))
     async with open_shop(model) as chat_env:
@@ -187,8 +188,8 @@ async def test_a_model_cannot_write_a_link_or_an_account_into_the_recap(
 async def test_a_yes_brings_the_link_and_only_the_provider_says_paid(
     open_shop: OpenShop, provider: MemoryProvider
 ) -> None:
-    pay = ("initiate_payment", {})
-    check = ("check_payment_status", {})
+    pay = ("get_order_status", {"about": "how_to_pay"})
+    check = ("get_order_status", {"about": "they_paid"})
     model = a_sale(
         *(asks(pay), says("Ini linknya ya")),
         *(asks(check), says("Sudah lunas, Kak!"), says("Belum masuk, Kak.")),

@@ -28,7 +28,7 @@ async def test_a_yes_that_names_another_method_places_nothing(open_shop):
 
 @pytest.mark.quick
 async def test_the_qr_code_is_sent_although_the_model_only_invents_an_account(open_shop):
-    pay = asks(("initiate_payment", {}))
+    pay = asks(("get_order_status", {"about": "how_to_pay"}))
     model = a_sale("qris", pay, *[says("Transfer ke BCA 9988776655 ya Kak")] * 2)
     async with open_shop(model) as chat_env:
         await recap(chat_env)
@@ -44,7 +44,10 @@ async def test_the_qr_code_is_sent_although_the_model_only_invents_an_account(op
 async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop, tmp_path):
     claim = says("Terima kasih, pembayarannya sudah kami terima!")
     model = a_sale(
-        "transfer", asks(("check_payment_status", {}), ("cancel_order", {})), claim, claim
+        "transfer",
+        asks(("get_order_status", {"about": "they_paid"}), ("change_order", {"action": "cancel"})),
+        claim,
+        claim,
     )
     async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
         await recap(chat_env)
@@ -107,7 +110,11 @@ async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_i
 
 
 async def test_a_customer_who_paid_the_courier_is_not_told_how_to_pay(open_shop):
-    model = a_sale("cod", asks(("initiate_payment", {})), says("Pesanannya sudah lunas, Kak."))
+    model = a_sale(
+        "cod",
+        asks(("get_order_status", {"about": "how_to_pay"})),
+        says("Pesanannya sudah lunas, Kak."),
+    )
     async with open_shop(model) as chat_env:
         await recap(chat_env)
         await ask(chat_env, "ya")

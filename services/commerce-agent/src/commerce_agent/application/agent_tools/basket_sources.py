@@ -37,7 +37,7 @@ class NoCart(NotFound):
 
 @dataclass(frozen=True, slots=True)
 class BasketSources:
-    """Executors of ``create_order`` with a source, and of ``change_order``."""
+    """Executors of ``add_to_order`` with ``repeat``, and of ``change_order``."""
 
     orders: OrderService
     customer_orders: CustomerOrders

@@ -16,6 +16,7 @@ from commerce_agent.application.agent_tools.products.variants import (
     variants_data,
 )
 from commerce_agent.application.ports.catalogue import CatalogueSearch
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.queries.product_queries import (
     ProductQueries,
     ProductRow,
@@ -88,7 +89,7 @@ class CatalogueTools:
             if sum(len(each.variants) for each in whole) > sum(len(r.variants) for r in rows):
                 data["left_out"] = "variants outside the budget; search with `product` for all"
                 rows = await with_customer_prices(context, self.price_lists, whole)
-        return _outcome(context, data, rows)
+        return replace(_outcome(context, data, rows), kind=Outcome.done_if(rows))
 
     async def get_product_details(self, context: AgentContext, *, product: str) -> ToolOutcome:
         """Return a product's full description and all its variants.
@@ -99,7 +100,8 @@ class CatalogueTools:
         """
         row = await self._row(context, product)
         more = {"category": row.category, "description": row.description}
-        return _outcome(context, {"product": _product_data(context, row, None) | more}, [row])
+        outcome = _outcome(context, {"product": _product_data(context, row, None) | more}, [row])
+        return replace(outcome, details=_sold_out(context, row, product))
 
     async def check_stock(
         self, context: AgentContext, *, product: str, notify: bool = False
@@ -121,13 +123,15 @@ class CatalogueTools:
             **stock_data(context, *wanted),
         }
         outcome = _outcome(context, data, [row])
+        outcome = replace(outcome, kind=Outcome.NOTHING, details=_sold_out(context, row, product))
         if not notify or any(each.in_stock for each in wanted):
             return outcome
         if self.stock_requests is not None:
 
             def recorded(will_notify: bool) -> ToolOutcome:
                 notify_data = {"will_notify": True} if will_notify else _WILL_NOT_NOTIFY
-                return replace(outcome, result=as_result(data | {"recorded": True} | notify_data))
+                result = as_result(data | {"recorded": True} | notify_data)
+                return replace(outcome, result=result, kind=Outcome.DONE)
 
             with suppress(RecipientOptedOut):
                 await self.stock_requests.record(
@@ -154,7 +158,8 @@ class CatalogueTools:
         shows = {image: row.shown_in(image)} if image else {}
         name = shows[image].name if image else row.name
         data = {"product": code, "name": name, "sent_with_reply": image is not None}
-        return replace(_outcome(context, data, [row]), images=tuple(shows), shows=shows)
+        outcome = _outcome(context, data, [row])
+        return replace(outcome, images=tuple(shows), shows=shows, kind=Outcome.done_if(image))
 
     async def _row(self, context: AgentContext, product: str) -> ProductRow:
         handle = context.handles.get(product)
@@ -201,6 +206,15 @@ def _product_data(
         **options_data(context, row.option_groups),
         **terms_data(row),
     }
+
+
+def _sold_out(context: AgentContext, row: ProductRow, code: str) -> dict[str, str]:
+    """Name the variant of this code if it is sold out, for the report of lost sales."""
+    variant_id = context.handles.get(code).variant_id
+    wanted = [variant for variant in row.variants if variant_id in (None, variant.id)]
+    if len(wanted) != 1 or wanted[0].in_stock:
+        return {}
+    return {"sold_out": f"{row.name} {wanted[0].name}".strip()}
 
 
 def _cut(row: ProductRow, max_length: int) -> str:

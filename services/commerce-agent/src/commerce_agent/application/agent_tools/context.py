@@ -9,6 +9,7 @@ from typing import Any, Protocol, TypeAlias, TypeVar
 import orjson
 
 from commerce_agent.application.agent_tools.handles import HandleRegistry
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.ports.turns.background import Background
 from commerce_agent.application.ports.turns.shop_agent import (
     AnyHandle,
@@ -135,6 +136,10 @@ class ToolOutcome:
     """True if the service already committed the journal step with the change."""
     known: TurnFacts = NO_FACTS
     """The products, orders and passages that the result shows, for the reply check."""
+    kind: Outcome = Outcome.DONE
+    """What came of the call. A ``result`` made by `error_result` overrides it."""
+    details: Mapping[str, Any] = field(default_factory=dict)
+    """The JSON values that code reads later, so that it need not parse ``result``."""
 
 
 class EffectFactory(Protocol):
@@ -158,5 +163,17 @@ def as_result(data: Mapping[str, Any]) -> str:
     return orjson.dumps(data).decode().replace("<", "\\u003c")
 
 
+class ErrorResult(str):
+    """An error's text for the model, which keeps its code and data for the journal."""
+
+    __slots__ = ("code", "data")
+    code: str
+    data: Mapping[str, Any]
+
+
 def error_result(code: str, message: str, **data: Any) -> str:
-    return as_result({"error": {"code": code, "message": message, **data}})
+    """Build the result of a call that was refused or has failed."""
+    result = ErrorResult(as_result({"error": {"code": code, "message": message, **data}}))
+    result.code = code
+    result.data = data
+    return result

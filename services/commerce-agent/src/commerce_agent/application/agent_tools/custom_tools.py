@@ -59,5 +59,7 @@ class CustomToolExecutor:
         if words := tool.definition.amount_words:
             result["state_amounts_only_as"] = words
         return ToolOutcome(
-            result=as_result(result), known=result_facts(data, tool.definition, context.currency)
+            result=as_result(result),
+            details={"untrusted_data": data},
+            known=result_facts(data, tool.definition, context.currency),
         )

@@ -36,6 +36,7 @@ from commerce_agent.application.ports.delivery import (
     CouriersUnavailable,
     TrackingNotFound,
 )
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.application.services.delivery import DeliveryService, ShippingQuoteNeeded
 from commerce_agent.application.services.knowledge.questions import QuestionService
@@ -86,16 +87,17 @@ _STAFF_ASKED: Final = "The block says that staff were asked for the fee. Name no
 
 def estimate(context: AgentContext, offer: ShippingOffer) -> ToolOutcome:
     """Build the result of rates that were asked for before the checkout."""
-    data: dict[str, Any] = {"rates": _rates(context, offer)}
+    details = {"rates": _rates(context, offer)}
+    data: dict[str, Any] = dict(details)
     if offer.is_minimum:
         data["for_grams"] = offer.grams
     if any(isinstance(each.question, Question) for each in context.blocks):
         data["note"] = "No block, as the recap has the order's own fee."
-        return ToolOutcome(result=as_result(data), known=_fees(offer))
+        return ToolOutcome(result=as_result(data), known=_fees(offer), details=details)
 
     block = Block(name=SHIPPING_BLOCK, text=texts.offer_text(offer, context.language, asks=False))
     data["block"] = block.mark
-    return ToolOutcome(result=as_result(data), blocks=(block,), known=_fees(offer))
+    return ToolOutcome(result=as_result(data), blocks=(block,), known=_fees(offer), details=details)
 
 
 def service_question(
@@ -191,6 +193,8 @@ def _failure(
     question = {"needs": code, "note": advice, **data}
     return ToolOutcome(
         result=as_result(question) if is_question else error_result(code, advice, **data),
+        kind=Outcome.ASKED_CUSTOMER,
+        details=data,
         blocks=(block,),
         known=TurnFacts(orders=(order_fact(order),) if order else ()),
     )

@@ -10,6 +10,7 @@ from commerce_agent.application.agent_tools.context import (
     ToolOutcome,
     as_result,
 )
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.ports.turns.shop_agent import Block
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.knowledge.search import KnowledgeHit, KnowledgeSearch
@@ -109,7 +110,7 @@ class KnowledgeTools:
     ) -> ToolOutcome | None:
         if self.questions is None:
             return outcome
-        asked = replace(outcome, facts=(*outcome.facts, STAFF_NOTIFIED))
+        asked = replace(outcome, facts=(*outcome.facts, STAFF_NOTIFIED), kind=Outcome.ASKED_STAFF)
         await self.questions.ask(
             context.tenant_id,
             context.conversation_id,
@@ -134,6 +135,8 @@ def _outcome(
     hits = (*passages, *related)
     return ToolOutcome(
         result=as_result(data | more),
+        kind=Outcome.done_if(passages),
+        details={"passages": _shown(hits, sent)},
         images=(sent,) if sent else (),
         facts=tuple(Fact(FactKind.SOURCE, str(hit.entry_id)) for hit in hits),
         known=TurnFacts(knowledge=tuple(f"{hit.title}\n{hit.text}" for hit in hits)),

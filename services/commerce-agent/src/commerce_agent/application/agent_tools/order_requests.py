@@ -33,6 +33,7 @@ from commerce_agent.application.agent_tools.destination import (
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.agent_tools.order_results import one_order, order_fact
 from commerce_agent.application.agent_tools.prices import change_prices, difference
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.correction_pricing import unpriced_order
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
@@ -82,7 +83,7 @@ class NothingToReturn(Invalid):
 
 @dataclass(frozen=True, slots=True)
 class OrderRequestTools:
-    """Executors of ``request_order_change`` and ``request_return``."""
+    """Executors of the requests to change an order or to return its items."""
 
     uow: UnitOfWorkFactory
     customer_orders: CustomerOrders
@@ -391,6 +392,8 @@ def _acknowledged(
     result = {**data, "order": order.number, "note": _WAITING_NOTE, "block": block.mark}
     return ToolOutcome(
         result=as_result(result),
+        kind=Outcome.ASKED_STAFF,
+        details={"order": order.number, **data},
         facts=(STAFF_NOTIFIED,),
         known=TurnFacts(orders=(order_fact(order),)),
         handles=context.handles.take_new(),

@@ -16,6 +16,7 @@ from commerce_agent.application.agent_tools.context import (
 from commerce_agent.application.agent_tools.deals.data import deal_data
 from commerce_agent.application.agent_tools.vouchers import discount_facts
 from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
@@ -184,7 +185,7 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
         ),
         state=ConversationState.CHECKOUT,
     )
-    return replace(outcome, blocks=(*outcome.blocks, NO_ESTIMATE))
+    return replace(outcome, blocks=(*outcome.blocks, NO_ESTIMATE), kind=Outcome.SHOWED_RECAP)
 
 
 def _payment_offer(context: AgentContext, shown: OrderPreview) -> PaymentOffer | None:
@@ -221,7 +222,8 @@ def placed(context: AgentContext, order: Order) -> ToolOutcome:
         state=ConversationState.COMPLETED if order.status.is_paid else ConversationState.PAYMENT,
     )
     # The empty block removes a recap made earlier in this turn.
-    return replace(outcome, blocks=(*outcome.blocks, Block(name=BASKET_BLOCK, text="")))
+    blocks = (*outcome.blocks, Block(name=BASKET_BLOCK, text=""))
+    return replace(outcome, blocks=blocks, kind=Outcome.PLACED)
 
 
 def unsent_confirmation(context: AgentContext, order: Order) -> Block | None:
@@ -232,13 +234,14 @@ def unsent_confirmation(context: AgentContext, order: Order) -> Block | None:
 
 
 def cancelled(context: AgentContext, order: Order) -> ToolOutcome:
-    return _outcome(
+    outcome = _outcome(
         context,
         {"cancelled": order.status is OrderStatus.CANCELLED, "order": order.number},
         [order],
         Block(name=order.number or BASKET_BLOCK, text=cancelled_text(order, context.language)),
         state=ConversationState.BROWSING,
     )
+    return replace(outcome, kind=Outcome.CANCELLED) if order.number else outcome
 
 
 def insufficient_stock(order: Order, error: OutOfStock) -> ToolOutcome:

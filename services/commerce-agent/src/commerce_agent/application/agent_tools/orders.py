@@ -11,7 +11,6 @@ from commerce_agent.application.agent_tools.basket_lines import (
     CustomItem,
     WantedChange,
     WantedLine,
-    find_line,
     find_variant,
     is_applied,
     item_change,
@@ -105,14 +104,6 @@ class OrderTools:
     consent: ProposedConsent = field(default_factory=ProposedConsent)
     shipping: DeliveryTools | None = None
 
-    async def create_order(self, context: AgentContext) -> None:
-        """Raises `Fenced`."""
-        await self.orders.open_draft(
-            context.tenant_id,
-            context.customer_id,
-            effect=context.change(partial(order_results.basket, context)),
-        )
-
     async def add_to_order(
         self,
         context: AgentContext,
@@ -130,56 +121,6 @@ class OrderTools:
             context.tenant_id,
             context.customer_id,
             [await self._item(context, each) for each in requested],
-            effect=context.change(partial(order_results.basket, context)),
-        )
-
-    async def update_order_item(
-        self,
-        context: AgentContext,
-        *,
-        product: str,
-        quantity: int,
-        replace_with: str | None = None,
-        line: str | None = None,
-        options: Sequence[str] | None = None,
-        note: str | None = None,
-    ) -> None:
-        """Raises `NoOrder`, `UnknownHandle`, `VariantRequired`, and as
-        `OrderService.set_quantity`."""
-        draft = await self._draft(context)
-        found = find_line(context, draft, product, line)
-        if found.is_custom and quantity:  # its price may hold only for the quantity that staff set
-            raise CustomItem
-        effect = context.change(partial(order_results.basket, context))
-        if (replace_with, options, note) == (None, None, None):
-            await self.orders.set_quantity(
-                context.tenant_id, draft.id, found.id, quantity, effect=effect
-            )
-            return
-        code = replace_with
-        other = await find_variant(context, self.products, code) if code else (None, None)
-        await self.orders.exchange(
-            context.tenant_id,
-            draft.id,
-            found.id,
-            product_id=other[0],
-            by=other[1],
-            quantity=quantity,
-            effect=effect,
-            options=None if options is None else [OptionRequest(each) for each in options],
-            note=note and validate_free_text(context, note),
-        )
-
-    async def remove_from_order(
-        self, context: AgentContext, *, product: str, line: str | None = None
-    ) -> None:
-        """Raises `NoOrder`, `UnknownHandle`, `LineNotFound`, `LineAmbiguous`."""
-        draft = await self._draft(context)
-        await self.orders.set_quantity(
-            context.tenant_id,
-            draft.id,
-            find_line(context, draft, product, line).id,
-            0,
             effect=context.change(partial(order_results.basket, context)),
         )
 

@@ -1,14 +1,13 @@
 """Read models of conversations, the inbox's views, and the sources of a reply."""
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import StrEnum
 from typing import Any, Final, Literal, Protocol, TypeAlias
 from uuid import UUID
 
-import orjson
-
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.text.message_text import (
@@ -35,20 +34,6 @@ class SourceRow:
     title: str
     text: str
     relevant: bool
-
-
-def sources_of(tool_steps: Iterable[tuple[Mapping[str, Any], str | None]]) -> list[SourceRow]:
-    """Pair the passages in each tool step's result with the entry ids in its stored body."""
-    sources: dict[SourceRow, None] = {}
-    for body, result in tool_steps:
-        ids = [value for kind, value in body.get("facts", ()) if kind == FactKind.SOURCE]
-        if not ids:
-            continue
-        shown = orjson.loads(result or body["result"])
-        for entry_id, passage in zip(ids, shown.get("related") or shown["passages"], strict=True):
-            texts = {"title": passage["title"], "text": passage["text"]}
-            sources[SourceRow(entry_id=UUID(entry_id), relevant=shown["found"], **texts)] = None
-    return list(sources)
 
 
 class ReplyNotFound(NotFound):
@@ -225,6 +210,26 @@ class StepRow:
     result: str | None
     milliseconds: int | None
     at: datetime
+    action: str | None = None
+    """This and the following fields are those of a `ToolResultStep`."""
+    outcome: Outcome | None = None
+    error: str | None = None
+    details: Mapping[str, Any] = field(default_factory=dict)
+
+    @property
+    def sources(self) -> list[SourceRow]:
+        """The knowledge passages that this step showed."""
+        ids = [value for kind, value in self.body.get("facts", ()) if kind == FactKind.SOURCE]
+        is_found = self.outcome is Outcome.DONE
+        return [
+            SourceRow(
+                entry_id=UUID(entry_id),
+                title=passage["title"],
+                text=passage["text"],
+                relevant=is_found,
+            )
+            for entry_id, passage in zip(ids, self.details.get("passages", ()), strict=False)
+        ]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -254,7 +259,7 @@ class TurnRow:
     @property
     def sources(self) -> list[SourceRow]:
         """The knowledge passages that the model was shown, as they read at the time."""
-        return sources_of((step.body, step.result) for step in self.steps if step.kind == "tool")
+        return list(dict.fromkeys(source for step in self.steps for source in step.sources))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -5,6 +5,7 @@ prompt, the history, the new messages, the turn's data, and this turn's tool cal
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from types import MappingProxyType
 from typing import Final, TypeAlias
 
@@ -17,6 +18,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     HistoryMessage,
     JournalStep,
+    ToolRequest,
     ToolResultStep,
     Turn,
 )
@@ -43,6 +45,7 @@ from commerce_agent.infrastructure.llm.prompts import (
 from commerce_agent.infrastructure.llm.small_catalogue import product_list
 from llm_worker.infrastructure.llm.prompts import system_message
 from llm_worker.infrastructure.llm.provider_data import carrying
+from shared.compat.tools import offered_call
 
 _MAX_MESSAGE_LENGTH = 4000
 _MAX_HISTORY_LENGTH = 1500
@@ -154,20 +157,27 @@ def _with_image(
 def _exchange(exchange: Exchange, number: int, current: Sequence[Block]) -> Iterator[BaseMessage]:
     response = exchange.spoken
     ids = {request.id: _call_id(number, call) for call, request in enumerate(response.tool_calls)}
+    requests = [_as_offered(request) for request in response.tool_calls]
     yield AIMessage(
         response.text,
         tool_calls=[
             {"id": ids[each.id], "name": each.name, "args": dict(each.args), "type": "tool_call"}
-            for each in response.tool_calls
+            for each in requests
         ],
         additional_kwargs=carrying(response.provider_data, list(ids)),
     )
-    for request in response.tool_calls:
+    for request in requests:
         done = exchange.done.get(request.id)
         result = _with_block_text(done, current) if done else _NOT_DONE
         yield ToolMessage(result, tool_call_id=ids[request.id], name=request.name)
     if exchange.checked is not None:
         yield HumanMessage(repair_note(exchange.checked.problems))
+
+
+def _as_offered(request: ToolRequest) -> ToolRequest:
+    """Translate a call that an earlier release stored, so that the model does not copy it."""
+    name, args = offered_call(request.name, request.args)
+    return replace(request, name=name, args=args)
 
 
 def _with_block_text(done: ToolResultStep, current: Sequence[Block]) -> str:

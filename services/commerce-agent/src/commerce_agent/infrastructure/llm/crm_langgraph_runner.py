@@ -231,7 +231,7 @@ class _AgentRun:
         """Check for a call that ends a listed request, or the basket before a further order."""
         if request.name == CONFIRM:
             return self._turn.background.more_follows
-        return bool(request.args.get("withdraw")) or request.args.get("action") == WITHDRAW
+        return request.action in (WITHDRAW, "withdraw_return")
 
     async def _parting_words(self, response: ModelResponseStep, request: ToolRequest) -> str:
         """Return a hand-over's blocks, with the model's text if it passes the check unrepaired."""

@@ -136,9 +136,9 @@ def _variant(fact: ProductFact) -> dict[str, Any]:
 
 def _call(done: ToolResultStep) -> str:
     args = {name: value for name, value in done.request.args.items() if name != "reply"}
-    outcome = "failed" if done.result.startswith('{"error"') else "ok"
+    outcome = "failed" if done.error else done.outcome
     # double quotes would be escaped in the prompt, at a token each
-    return f"{done.request.name} {as_result(args)[:300]}: {outcome}".replace('"', "'")
+    return f"{done.action} {as_result(args)[:300]}: {outcome}".replace('"', "'")
 
 
 def _best(texts: Sequence[str], interest: Interest, limit: int) -> list[str]:

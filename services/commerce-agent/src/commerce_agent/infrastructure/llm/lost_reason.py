@@ -33,7 +33,7 @@ async def ask_lost_reason(model: BudgetedModel, chat: QuietChat) -> Loss | None:
     """Implement `ReasonReader`. An unusable completion gives ``other``."""
     products = (each for step in reversed(chat.steps) for each in step.known.products)
     sold_out = (f"{each.name} {each.variant}".strip() for each in products if not each.in_stock)
-    searched = (query_of(each) for each in chat.steps if each.request.name == "search_products")
+    searched = (query_of(each) for each in chat.steps if each.action == "search_products")
     items = {"sold_out": list(dict.fromkeys(sold_out))[:_MAX_ITEMS], "not_sold_here": [*searched]}
     lines = [
         [f"{each.at:%d %H:%M}", each.by, neutralize(each.text[:_MAX_TEXT_LENGTH])]

@@ -1,10 +1,12 @@
 """Execute the model's tool calls and record their results in the journal."""
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from dataclasses import replace
 from typing import Any, Final, TypeVar, cast
 
 import httpx2
+import orjson
 import structlog
 from langchain_core.tools import BaseTool, StructuredTool
 from pydantic import ValidationError
@@ -18,6 +20,7 @@ from commerce_agent.application.agent_tools.context import (
     AskCancellation,
     AskConsent,
     AskSafety,
+    ErrorResult,
     ToolOutcome,
     always_unsure,
     as_result,
@@ -26,6 +29,7 @@ from commerce_agent.application.agent_tools.context import (
 from commerce_agent.application.agent_tools.custom_tools import CALL_CUSTOM_TOOL
 from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.ports.turns.shop_agent import (
     Effect,
     EffectAlreadyApplied,
@@ -35,23 +39,21 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
     Turn,
 )
-from commerce_agent.application.ports.turns.tool_names import (
-    REPLY,
-)
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.domain.entities.orders.errors import BadQuantity
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.replies import Question, TurnFacts
-from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, WithReply
 from commerce_agent.infrastructure.llm.tools.custom_tools import (
     MAX_CUSTOM_CALLS,
     custom_results,
     repeated_call,
     schemas_with,
 )
+from commerce_agent.infrastructure.llm.tools.decoding import decode_arguments
 from commerce_agent.infrastructure.llm.tools.offer import ToolSettings
-from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
+from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry, arguments_of
+from shared.compat.tools import offered_call
 from shared.kernel.errors import DomainError, Invalid, NotFound, Unavailable
 from shared.persistence.database import Contended, DatabaseUnavailable
 
@@ -160,6 +162,7 @@ class ToolCalls:
             Fenced: this worker has lost the conversation's lease.
             DatabaseUnavailable, Contended: nothing was journaled.
         """
+        request = self._decoded(request)
         change = _EffectRecorder(self._journal, request, call, parting_words)
         try:
             async with asyncio.timeout(TOOL_TIMEOUT_SECONDS):
@@ -187,25 +190,37 @@ class ToolCalls:
     async def refuse(self, call: int, request: ToolRequest) -> None:
         """Journal an error result for a call over the limit, without executing it."""
         result = error_result("too_many_calls", "This reply has used up its tool calls.")
-        await self._journal.record_result(ToolResultStep(request=request, result=result), call=call)
+        step = _result_step(request, ToolOutcome(result=result))
+        await self._journal.record_result(step, call=call)
 
     def ended_by(self, exchange: view.Exchange) -> bool:
         """Check whether the conversation was handed over in this exchange."""
         return view.has_handed_over(exchange)
 
     async def _run(self, request: ToolRequest, change: "_EffectRecorder") -> ToolOutcome | None:
-        for custom in self._turn.shop.custom_tools:
-            if custom.definition.prompt_name == request.name:
-                return await self._run_custom(custom, request, change)
-        tool = self._find(request.name)
+        if custom := self._find_custom(request.name):
+            return await self._run_custom(custom, request, change)
+        name, args = offered_call(request.name, request.args)
+        tool = self._find(name)
         _check_readable(request)
-        arguments = _parse_arguments(tool, request)
+        arguments = _parse_arguments(tool, args)
         assert isinstance(tool, StructuredTool)
         assert tool.coroutine is not None
         returned = await tool.coroutine(self._context(change), **arguments)
         if isinstance(returned, ToolOutcome) or change.step is not None:
             return cast("ToolOutcome | None", returned)
         return _plain_outcome(returned)
+
+    def _decoded(self, request: ToolRequest) -> ToolRequest:
+        """Return the request as it is run and stored. The model's step keeps the spelling."""
+        if custom := self._find_custom(request.name):
+            schema = orjson.loads(custom.definition.parameters)
+            return replace(request, args=decode_arguments(request.args, schema))
+        return replace(request, args=self._tools.decode(request.name, request.args))
+
+    def _find_custom(self, name: str) -> CustomTool | None:
+        tools = self._turn.shop.custom_tools
+        return next((tool for tool in tools if tool.definition.prompt_name == name), None)
 
     def _find(self, name: str) -> BaseTool:
         """Return a tool that any state of this turn allows. Raises `UnknownTool`, `WrongState`.
@@ -312,9 +327,20 @@ def _plain_outcome(returned: object) -> ToolOutcome:
 
 
 def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
+    error = None
+    details = outcome.details
+    if isinstance(outcome.result, ErrorResult):
+        error = outcome.result.code
+        details = {**details, **outcome.result.data}
+    elif outcome.result.startswith('{"error"'):  # a released program's executor wrote it by hand
+        error = "error"
+
     return ToolResultStep(
         request=request,
-        result=outcome.result,
+        result=str(outcome.result),
+        outcome=Outcome.of_error(error) if error else outcome.kind,
+        error=error,
+        details=details,
         facts=outcome.facts,
         handles=outcome.handles,
         state=outcome.state,
@@ -336,16 +362,11 @@ def _check_readable(request: ToolRequest) -> None:
         raise BadArguments(f"The arguments could not be read: {request.problem}")
 
 
-def _parse_arguments(tool: BaseTool, request: ToolRequest) -> dict[str, object]:
-    schema = tool.args_schema
-    assert isinstance(schema, type)
-    assert issubclass(schema, ToolArguments)
+def _parse_arguments(tool: BaseTool, args: Mapping[str, Any]) -> dict[str, object]:
     try:
-        read = schema.model_validate(dict(request.args))
+        return arguments_of(tool).model_validate(dict(args)).given()
     except ValidationError as error:
         raise BadArguments(_describe_errors(error)) from error
-    names = read.model_fields_set - ({REPLY} if isinstance(read, WithReply) else set())
-    return {name: getattr(read, name) for name in names}
 
 
 def _describe_errors(error: ValidationError) -> str:

@@ -14,6 +14,7 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from commerce_agent.application.tasks import removal_task
+from commerce_agent.infrastructure.persistence.turns.step_outcomes import IS_EMPTY_SEARCH
 from shared.config.settings import RetentionSettings
 from shared.kernel.ids import TenantId
 from shared.persistence.database import (
@@ -52,10 +53,7 @@ _RAW_EVENTS: Final = Removal(
 
 # Reports are recomputed from the journal after a merge or a change of time zone, and the audit
 # reads it. What they need stays: message ids, model, tokens, cost and empty searches.
-_IS_KEPT_STEP: Final = """
-    (kind IN ('read', 'model') OR kind = 'tool' AND name = 'search_products'
-                                  AND strpos(result, '"products":[]') > 0)
-"""
+_IS_KEPT_STEP: Final = f"(kind IN ('read', 'model') OR kind = 'tool' AND {IS_EMPTY_SEARCH})"
 _JOURNALS: Final = Removal(
     table="turns",
     # a reply that has not left yet can be taken back, which reopens its turn
@@ -81,7 +79,8 @@ _JOURNALS: Final = Removal(
                         'tool_calls', ARRAY(SELECT jsonb_build_object('name', c -> 'name')
                                             FROM jsonb_array_elements(body -> 'tool_calls') c))
                     ELSE jsonb_build_object('request', jsonb_build_object(
-                        'args', jsonb_build_object('query', body #> '{{request,args,query}}')))
+                        'args', jsonb_build_object('query', body #> '{{request,args,query}}')),
+                        'action', body -> 'action', 'outcome', body -> 'outcome')
                     END)
             WHERE tenant_id = :tenant AND turn_id = ANY(:ids) AND {_IS_KEPT_STEP}
         )

@@ -7,6 +7,7 @@ from typing import Final
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.deals import waiting_line
@@ -96,11 +97,12 @@ def waiting_for_staff(context: AgentContext, basket: Order) -> ToolOutcome:
         each.by in ("ai", "staff") and each.at > deal.proposed_at for each in context.history
     )
     if is_told:
-        return _result(context, basket, f"{_NO_RECAP} The customer knows; do not repeat it.")
+        outcome = _result(context, basket, f"{_NO_RECAP} The customer knows; do not repeat it.")
+        return replace(outcome, kind=Outcome.ASKED_STAFF)
     told = Block(name=DEAL_BLOCK, text=waiting_line(context.language))
     outcome = _result(context, basket, _NO_RECAP, block=told.mark)
     no_recap = Block(name=order_results.BASKET_BLOCK, text="")
-    return replace(outcome, blocks=(no_recap, told))
+    return replace(outcome, blocks=(no_recap, told), kind=Outcome.ASKED_STAFF)
 
 
 def _without_wait(context: AgentContext, basket: Order) -> ToolOutcome:

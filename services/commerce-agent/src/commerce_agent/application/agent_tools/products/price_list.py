@@ -10,6 +10,7 @@ from commerce_agent.application.agent_tools.catalogue import product_fact, with_
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.products.variants import axes_of, short_names
 from commerce_agent.application.ports.catalogue import CatalogueSearch
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.services.customer_texts import products as texts
@@ -41,7 +42,8 @@ class PriceListTool:
         found = await self.search.search(context.tenant_id, "", category=category, limit=MAX_LISTED)
         if found.near or not found.products:
             categories = await self.search.categories(context.tenant_id)
-            return ToolOutcome(result=as_result({"listed": 0, "categories": categories}))
+            result = as_result({"listed": 0, "categories": categories})
+            return ToolOutcome(result=result, kind=Outcome.NOTHING)
 
         rows = await with_customer_prices(context, self.price_lists, found.products)
         count, text = _fitting_list(context, rows, found.total)

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, Generic, Literal, Protocol, TypeAlias, TypeVar
 
+from commerce_agent.application.ports.turns.actions import Outcome, action_of
 from commerce_agent.application.ports.turns.background import Background
 from commerce_agent.application.ports.turns.sent_questions import PendingRecap as PendingRecap
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
@@ -207,6 +208,11 @@ class ToolRequest:
     args: Mapping[str, Any]
     problem: str | None = None
 
+    @property
+    def action(self) -> str:
+        """What the call asks for, such as ``cancel_order``."""
+        return action_of(self.name, self.args)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ModelResponseStep:
@@ -253,6 +259,17 @@ class ToolResultStep:
     """The product in each of ``images`` that shows one."""
     known: TurnFacts = NO_FACTS
     """The products, orders and passages that this result shows."""
+    action: str = ""
+    """The request's action, unless another is given."""
+    outcome: Outcome = Outcome.DONE
+    error: str | None = None
+    """The code of the error that the model got."""
+    details: Mapping[str, Any] = field(default_factory=dict)
+    """The JSON values that code reads later. ``result`` is only for models."""
+
+    def __post_init__(self) -> None:
+        if not self.action:
+            object.__setattr__(self, "action", self.request.action)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

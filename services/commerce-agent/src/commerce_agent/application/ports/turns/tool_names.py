@@ -1,17 +1,21 @@
-"""The names of the tools that code calls itself, or whose results it reads."""
+"""The names of the tools and actions that code calls itself, or whose steps it reads."""
 
 from typing import Final
 
 ASK_STAFF: Final = "ask_staff"
-CANCEL: Final = "cancel_order"
-CHECK_PAYMENT: Final = "check_payment_status"
+CHANGE_ORDER: Final = "change_order"
 CONFIRM: Final = "confirm_order"
 HAND_OVER: Final = "hand_over_to_human"
-PAY: Final = "initiate_payment"
+ORDER_STATUS: Final = "get_order_status"
 QUOTE_SHIPPING: Final = "quote_shipping"
 QUOTE_TOTAL: Final = "quote_total"
-REQUEST_CHANGE: Final = "request_order_change"
 SEARCH_KNOWLEDGE: Final = "search_knowledge"
+
+# actions that an argument selects
+CANCEL: Final = "cancel_order"
+CHECK_PAYMENT: Final = "check_payment_status"
+FILL_BASKET: Final = "fill_basket"
+PAY: Final = "initiate_payment"
 
 REPLY: Final = "reply"
 """The argument that carries the turn's reply. The runner reads it; executors never see it."""

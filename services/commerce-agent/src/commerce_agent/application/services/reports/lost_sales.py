@@ -6,10 +6,18 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Final, NamedTuple, TypeAlias
 
-import orjson
-
+from commerce_agent.application.agent_tools.customer_orders import NoOrder
 from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.ports.turns.shop_agent import HistoryMessage, ToolResultStep
+from commerce_agent.application.ports.turns.tool_names import (
+    CANCEL,
+    CHANGE_ORDER,
+    CHECK_PAYMENT,
+    ORDER_STATUS,
+    PAY,
+    WITHDRAW,
+)
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.reply_check.amounts import find_amounts
 from commerce_agent.domain.services.reply_check.mentions import ProductIndex, full_name
@@ -23,11 +31,9 @@ CHAT_SPAN: Final = timedelta(hours=24)
 COMEBACK_TIME: Final = timedelta(days=7)
 """An order within this time after a lost sale wins it back."""
 _BASKET_STATES: Final = (ConversationState.ORDERING, ConversationState.CHECKOUT)
-_AFTER_SALE_TOOLS: Final = (
-    "get_order_status",
-    "change_order",
-    "request_order_change",
-    "request_return",
+_AFTER_SALE_ACTIONS: Final = frozenset(
+    {ORDER_STATUS, "get_customer_orders", "get_ticket_status", CHECK_PAYMENT}
+    | {CHANGE_ORDER, WITHDRAW, "request_return", "withdraw_return"}
 )
 
 
@@ -88,7 +94,7 @@ class QuietChat:
         # A price from the prompt's list needs no tool. Only a model can tell it from a fee.
         may_have_seen = has_reader and self._names_amount()
         saw_products = found or may_have_seen or any(message.shows for message in self.messages)
-        is_after_sale = any(step.request.name in _AFTER_SALE_TOOLS for step in self.steps)
+        is_after_sale = any(map(_is_after_sale, self.steps))
         return bool(saw_products) and not is_after_sale
 
     def _evident_loss(self, found: Sequence[Loss]) -> Loss | None:
@@ -121,15 +127,19 @@ def query_of(step: ToolResultStep) -> str:
     return " ".join(str(step.request.args.get("query", "")).lower().split())
 
 
+def _is_after_sale(step: ToolResultStep) -> bool:
+    """Check for a step about an earlier order. Shoppers also ask how to pay, or say "cancel"."""
+    if step.action in (PAY, CANCEL):
+        return step.error != NoOrder.code
+    return step.action in _AFTER_SALE_ACTIONS
+
+
 def _loss_after(step: ToolResultStep) -> Loss | None:
     """Return the loss if the chat ended with this step; ``None`` if it concerns no product."""
-    match orjson.loads(step.result) if step.result.startswith("{") else None:
-        case {"products": []}:
-            return Loss(LostReason.NOT_SOLD_HERE, query_of(step))
-        case {"available": False, "name": name, "variants": [{"name": variant}]}:
-            return Loss(LostReason.SOLD_OUT, f"{name} {variant}")
-        case {"error": {"code": OutOfStock.code, "name": name}}:
-            return Loss(LostReason.SOLD_OUT, name)
+    if step.action == "search_products" and step.outcome is Outcome.NOTHING:
+        return Loss(LostReason.NOT_SOLD_HERE, query_of(step))
+    if sold_out := step.details.get("name" if step.error == OutOfStock.code else "sold_out"):
+        return Loss(LostReason.SOLD_OUT, sold_out)
     products = step.known.products
     if products and not any(each.in_stock for each in products):
         return Loss(LostReason.SOLD_OUT, products[0].name)

@@ -13,11 +13,11 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.ports.turns.tool_names import (
     ASK_STAFF,
-    CANCEL,
+    CHANGE_ORDER,
     CHECK_PAYMENT,
     CONFIRM,
     HAND_OVER,
-    PAY,
+    ORDER_STATUS,
     REPLY,
     SEARCH_KNOWLEDGE,
 )
@@ -38,7 +38,7 @@ CONFIRM_STEP: Final = ModelResponseStep(
 )
 """Places the order after a yes. The checking model judges one that is not plain."""
 CANCEL_STEP: Final = ModelResponseStep(
-    text="", tool_calls=(ToolRequest(id="agreed", name=CANCEL, args={}),)
+    text="", tool_calls=(ToolRequest(id="agreed", name=CHANGE_ORDER, args={"action": "cancel"}),)
 )
 """Cancels the order that code has asked about, after a plain yes."""
 
@@ -52,10 +52,15 @@ def payment_step(last: view.Exchange | None) -> ModelResponseStep | None:
         return None
     reply = last.spoken.tool_calls[-1].args.get(REPLY)
     if not isinstance(reply, str) or last.heard or len(last.done) > 1:
-        return _call("placed", PAY)
+        return _call("placed", ORDER_STATUS, about="how_to_pay")
     [placed] = last.done.values()
     marks = (each.mark for each in placed.blocks if each.text)
-    return _call("placed", PAY, reply="\n".join((strip_placeholders(reply), *marks)))
+    return _call(
+        "placed",
+        ORDER_STATUS,
+        about="how_to_pay",
+        reply="\n".join((strip_placeholders(reply), *marks)),
+    )
 
 
 def cart_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
@@ -63,14 +68,13 @@ def cart_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
     carts = [each for each in steps if isinstance(each, CustomerMessageStep) and each.cart]
     if not carts:
         return None
-    request = ToolRequest(id=f"cart{len(carts)}", name="create_order", args={"source": "cart"})
-    if any(isinstance(each, ModelResponseStep) and request in each.tool_calls for each in steps):
-        return None
-    return ModelResponseStep(text="", tool_calls=(request,))
+    step = _call(f"cart{len(carts)}", "add_to_order", repeat="cart")
+    is_taken = any(_is_one_of(exchange.spoken, step) for exchange in view.exchanges(steps))
+    return None if is_taken else step
 
 
 _CHECK_STEP: Final = ModelResponseStep(
-    text="", tool_calls=(ToolRequest(id="proof", name=CHECK_PAYMENT, args={}),)
+    text="", tool_calls=(ToolRequest(id="proof", name=ORDER_STATUS, args={"about": "they_paid"}),)
 )
 
 
@@ -88,7 +92,7 @@ def is_answered_by_block(steps: Sequence[JournalStep], *, has_returns: bool = Fa
     """
     exchanges = view.exchanges(steps)
     since_yes = list(
-        dropwhile(lambda each: each.spoken not in (CONFIRM_STEP, CANCEL_STEP), exchanges)
+        dropwhile(lambda each: not _is_one_of(each.spoken, CONFIRM_STEP, CANCEL_STEP), exchanges)
     )
     if since_yes:
         # after a reply was taken back, the newer message may precede the yes in the journal
@@ -164,6 +168,12 @@ def safety_step(turn: Turn, steps: Sequence[JournalStep]) -> ModelResponseStep |
     if has_searched or not asks_about_safety(turn, steps):
         return None
     return _call("safety", SEARCH_KNOWLEDGE, query=customer_text(steps)[-limits.KNOWLEDGE_QUERY :])
+
+
+def _is_one_of(stored: ModelResponseStep, *steps: ModelResponseStep) -> bool:
+    """Recognise a step of code by its id and action, as earlier releases named other tools."""
+    calls = {(call.id, call.action) for step in steps for call in step.tool_calls}
+    return not stored.model and any((call.id, call.action) in calls for call in stored.tool_calls)
 
 
 def _call(call_id: str, tool: str, **args: str) -> ModelResponseStep:

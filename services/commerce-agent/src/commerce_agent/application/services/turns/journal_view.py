@@ -3,8 +3,6 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-import orjson
-
 from commerce_agent.application.ports.turns.shop_agent import (
     Block,
     CustomerMessageStep,
@@ -145,12 +143,12 @@ def pointed_at(
 
 
 def called_tool_since_last_message(steps: Sequence[JournalStep], tool: str) -> bool:
-    """Check whether a tool was requested since the customer's last message."""
+    """Check whether a tool or an action was requested since the customer's last message."""
     for step in reversed(steps):
         if isinstance(step, CustomerMessageStep):
             return False
         if isinstance(step, ModelResponseStep) and any(
-            call.name == tool for call in step.tool_calls
+            tool in (call.name, call.action) for call in step.tool_calls
         ):
             return True
     return False
@@ -158,15 +156,12 @@ def called_tool_since_last_message(steps: Sequence[JournalStep], tool: str) -> b
 
 def has_handed_over(exchange: Exchange) -> bool:
     """Check whether the conversation was handed over in this exchange."""
-    return any(
-        done.request.name == HAND_OVER and orjson.loads(done.result).get("handed_over") is True
-        for done in exchange.done.values()
-    )
+    return any(done.action == HAND_OVER and not done.error for done in exchange.done.values())
 
 
 def has_placed(exchange: Exchange) -> bool:
     """Check whether this exchange placed an order without requesting its payment link."""
-    asked = {call.name for call in exchange.spoken.tool_calls}
+    asked = {call.action for call in exchange.spoken.tool_calls}
     placed = (done.request.name == CONFIRM and done.state for done in exchange.done.values())
     return PAY not in asked and ConversationState.PAYMENT in placed
 
@@ -181,8 +176,7 @@ def prepared_reply(exchange: Exchange) -> str:
     is_open = not (exchange.heard or exchange.checked or exchange.discarded)
     reply = calls[-1].args.get(REPLY) if calls and is_open else None
     has_succeeded = all(
-        (done.images or any(each.is_owed for each in done.blocks))
-        and not done.result.startswith('{"error"')
+        (done.images or any(each.is_owed for each in done.blocks)) and not done.error
         for done in exchange.done.values()
     )
     return reply.strip() if isinstance(reply, str) and has_succeeded else ""

@@ -9,9 +9,9 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolRequest,
 )
 from commerce_agent.application.ports.turns.tool_names import (
+    CHANGE_ORDER,
     QUOTE_SHIPPING,
     QUOTE_TOTAL,
-    REQUEST_CHANGE,
 )
 from commerce_agent.domain.services.delivery.regions import find_region
 from commerce_agent.domain.services.intents.order_confirmation import is_plain_yes
@@ -39,7 +39,7 @@ def region_step(
         tool = QUOTE_SHIPPING
     elif question.order:
         args["order"] = question.order
-        tool = REQUEST_CHANGE
+        tool = CHANGE_ORDER
     return ModelResponseStep(text="", tool_calls=(ToolRequest(id=CALL_ID, name=tool, args=args),))
 
 

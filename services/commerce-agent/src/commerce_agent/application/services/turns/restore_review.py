@@ -6,11 +6,14 @@ from commerce_agent.application.ports.turns.shop_agent import ModelResponseStep,
 from commerce_agent.application.ports.turns.store import TurnSnapshot
 from commerce_agent.application.ports.turns.tool_names import (
     CANCEL,
+    CHANGE_ORDER,
     CHECK_PAYMENT,
     CONFIRM,
+    FILL_BASKET,
     HAND_OVER,
+    ORDER_STATUS,
     PAY,
-    REQUEST_CHANGE,
+    WITHDRAW,
 )
 from commerce_agent.application.services.turns.code_steps import hand_over_step
 from commerce_agent.application.services.turns.situation import Situation
@@ -23,12 +26,11 @@ RESTORED: Final = HandOver(
     reason="restored",
     summary="A backup was restored, so this customer's orders may be missing or out of date.",
 )
-_LOOKUP: Final = "get_order_status"
-_LOOKUP_FILTERS: Final = ("order", "about", "list_all")
 _NEED_PLACED_ORDER: Final = frozenset(
-    {_LOOKUP, "get_customer_orders", "request_return", CHECK_PAYMENT, REQUEST_CHANGE}
+    {ORDER_STATUS, "get_customer_orders", "get_ticket_status", CHECK_PAYMENT}
+    | {"request_return", "withdraw_return", WITHDRAW}
 )
-_NEED_BASKET_OR_ORDER: Final = frozenset({"change_order", CANCEL, PAY})
+_NEED_BASKET_OR_ORDER: Final = frozenset({CHANGE_ORDER, CANCEL, PAY})
 
 
 async def hand_over_after_restore(
@@ -58,17 +60,17 @@ def missing_order_step(now: Situation) -> ModelResponseStep | None:
         return None
     if now.has_called(CONFIRM) or now.has_called(HAND_OVER):
         return None
-    has_basket = background.may_have_basket or now.has_called("create_order")
+    has_basket = background.may_have_basket or now.has_called(FILL_BASKET)
     is_asked = any(_needs_order(each, has_basket=has_basket) for _, each in now.last.pending())
     return hand_over_step(now.steps, RESTORED.reason) if is_asked else None
 
 
 def _needs_order(request: ToolRequest, *, has_basket: bool) -> bool:
     """Check whether a call is about a placed order. A plain lookup also reads the basket."""
-    is_plain_lookup = request.name == _LOOKUP and not any(map(request.args.get, _LOOKUP_FILTERS))
-    if is_plain_lookup or request.name in _NEED_BASKET_OR_ORDER:
+    is_plain_lookup = request.action == ORDER_STATUS and not request.args.get("order")
+    if is_plain_lookup or request.action in _NEED_BASKET_OR_ORDER:
         return not has_basket
-    return request.name in _NEED_PLACED_ORDER
+    return request.action in _NEED_PLACED_ORDER
 
 
 def _numbers_of_missing_time(snapshot: TurnSnapshot, restore: RestoreReview) -> set[str]:

@@ -1,9 +1,10 @@
 """Base class and shared types of tool arguments."""
 
-from typing import Annotated
+from typing import Annotated, ClassVar
 
 from pydantic import BaseModel, ConfigDict, Field
 
+from commerce_agent.application.ports.turns.tool_names import REPLY
 from shared.kernel import limits
 
 
@@ -12,6 +13,14 @@ class ToolArguments(BaseModel):
     (a price, a tenant, a customer) is refused, not ignored."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
+
+    clearable: ClassVar[tuple[str, ...]] = ()
+    """The arguments, also nested ones, whose empty value deletes what is stored."""
+
+    def given(self) -> dict[str, object]:
+        """Return the arguments that the call gave, as the tool's function takes them."""
+        names = self.model_fields_set - ({REPLY} if isinstance(self, WithReply) else set())
+        return {name: getattr(self, name) for name in names}
 
 
 class WithReply(ToolArguments):

@@ -7,7 +7,7 @@ from langchain_core.tools import BaseTool, tool
 from pydantic import Field, model_validator
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
-from commerce_agent.infrastructure.llm.tools.arguments import Handle, ToolArguments, WithReply
+from commerce_agent.infrastructure.llm.tools.arguments import Handle, WithReply
 from shared.kernel import limits
 
 
@@ -22,14 +22,6 @@ class SearchProducts(WithReply):
         if self.product is None and self.action in ("send_photo", "notify_when_back"):
             raise ValueError(f"{self.action} needs product")
         return self
-
-
-class OneProduct(ToolArguments):
-    product: Handle
-
-
-class CheckStock(OneProduct):
-    notify: bool = False
 
 
 def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
@@ -55,19 +47,4 @@ def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
             return await executors["check_stock"](context, product=product, notify=True)
         return await executors["get_product_details"](context, product=product)
 
-    @tool(args_schema=OneProduct)
-    async def get_product_details(context: AgentContext, product: str) -> ToolOutcome | None:
-        """Full description and all variants."""
-        return await executors["get_product_details"](context, product=product)
-
-    @tool(args_schema=CheckStock)
-    async def check_stock(context: AgentContext, product: str, **more: bool) -> ToolOutcome | None:
-        """Set notify to record that they wait for a sold-out product."""
-        return await executors["check_stock"](context, product=product, **more)
-
-    @tool(args_schema=OneProduct)
-    async def send_product_image(context: AgentContext, product: str) -> ToolOutcome | None:
-        """Attach a photo to your reply."""
-        return await executors["send_product_image"](context, product=product)
-
-    return [search_products, get_product_details, check_stock, send_product_image]
+    return [search_products]

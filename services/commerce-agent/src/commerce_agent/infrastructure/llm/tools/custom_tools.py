@@ -43,7 +43,7 @@ def repeated_call(steps: Sequence[JournalStep], request: ToolRequest) -> UUID | 
     results = (step for step in reversed(steps) if isinstance(step, ToolResultStep))
     for done in results:
         if (done.request.name, done.request.args) == (request.name, request.args):
-            call_id = orjson.loads(done.result).get("error", {}).get("call_id")
+            call_id = done.details.get("call_id")
             return UUID(call_id) if call_id else None
     return None
 

@@ -11,11 +11,9 @@ from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from shared.kernel import limits
 
 
-class NoArguments(ToolArguments):
-    pass
-
-
 class UpdateCustomerProfile(ToolArguments):
+    clearable = ("name", "address", "note")
+
     name: Annotated[str | None, Field(max_length=limits.NAME)] = None
     language: Literal["id", "en"] | None = None
     address: Annotated[str | None, Field(max_length=limits.ADDRESS)] = None
@@ -24,17 +22,8 @@ class UpdateCustomerProfile(ToolArguments):
     """It is carried out alone, so that an invalid detail cannot keep messages coming."""
 
 
-class StopMessages(ToolArguments):
-    scope: Literal["marketing", "all"]
-
-
 def customer_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     """Build the customer tools, bound to their executors."""
-
-    @tool(args_schema=NoArguments)
-    async def get_customer_profile(context: AgentContext) -> ToolOutcome | None:
-        """Read the customer's saved details."""
-        return await executors["get_customer_profile"](context)
 
     @tool(args_schema=UpdateCustomerProfile)
     async def update_customer_profile(
@@ -55,9 +44,4 @@ def customer_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
             context, name=name, language=language, address=address, note=note
         )
 
-    @tool(args_schema=StopMessages)
-    async def stop_messages(context: AgentContext, scope: str) -> ToolOutcome | None:
-        """They want no more offers, or no messages at all."""
-        return await executors["stop_messages"](context, scope=scope)
-
-    return [get_customer_profile, update_customer_profile, stop_messages]
+    return [update_customer_profile]

@@ -1,4 +1,4 @@
-"""Label and ticket tools. Their docstrings are prompt text."""
+"""Label tools. Their docstrings are prompt text."""
 
 from collections.abc import Mapping
 from typing import Annotated
@@ -26,13 +26,8 @@ class NoArguments(ToolArguments):
     pass
 
 
-class CreateTicket(ToolArguments):
-    subject: Annotated[str, Field(min_length=1, max_length=limits.AGENT_TICKET_SUBJECT)]
-    description: Annotated[str, Field(min_length=1, max_length=limits.AGENT_TICKET_TEXT)]
-
-
 def label_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """Build the label and ticket tools, bound to their executors."""
+    """Build the label tools, bound to their executors."""
 
     @tool(args_schema=LabelConversation)
     async def label_conversation(
@@ -51,22 +46,4 @@ def label_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         """Take a label off this chat."""
         return await executors["remove_label"](context, label=label)
 
-    @tool(args_schema=CreateTicket)
-    async def create_ticket(
-        context: AgentContext, subject: str, description: str
-    ) -> ToolOutcome | None:
-        """Record a problem for staff. You keep the chat."""
-        return await executors["create_ticket"](context, subject=subject, description=description)
-
-    @tool(args_schema=NoArguments)
-    async def get_ticket_status(context: AgentContext) -> ToolOutcome | None:
-        """List their tickets."""
-        return await executors["get_ticket_status"](context)
-
-    return [
-        label_conversation,
-        get_available_labels,
-        remove_label,
-        create_ticket,
-        get_ticket_status,
-    ]
+    return [label_conversation, get_available_labels, remove_label]

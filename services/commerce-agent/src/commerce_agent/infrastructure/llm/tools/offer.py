@@ -11,15 +11,6 @@ from typing import Any, Final, Self
 from commerce_agent.application.ports.turns.shop_agent import ShopFeatures, ShopInfo
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 
-_COVERED: Final = (
-    *("get_product_details", "check_stock", "send_product_image"),
-    *("create_order", "update_order_item", "remove_from_order"),
-    *("request_order_change", "cancel_order", "get_customer_orders"),
-    *("initiate_payment", "check_payment_status", "create_ticket", "get_ticket_status"),
-    *("get_customer_profile", "stop_messages"),
-    *("add_to_order.product", "add_to_order.quantity", "get_order_status.list_all"),
-)
-"""What an offered tool does too. These still run, for code, stored turns and the offline model."""
 _ORDER_TOOLS: Final = ("quote_total", "change_order")
 _MAX_LABEL_CHOICES: Final = 30
 
@@ -59,7 +50,6 @@ def offered(schemas: Sequence[dict[str, Any]], shape: ToolSettings) -> list[dict
 def _unused(shape: ToolSettings) -> Iterator[str]:
     """Yield what is left out, as ``tool`` or ``tool.argument``."""
     features = shape.features
-    yield from _COVERED
     if not (features.labels or features.ai_makes_labels):
         yield from ("label_conversation", "get_available_labels", "remove_label")
     if not features.has_knowledge_images:

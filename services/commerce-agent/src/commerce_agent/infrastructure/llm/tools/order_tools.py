@@ -14,7 +14,6 @@ from commerce_agent.application.ports.turns.tool_names import (
     CONFIRM,
     PAY,
     QUOTE_TOTAL,
-    REQUEST_CHANGE,
     WITHDRAW,
 )
 from commerce_agent.domain.entities.order import MAX_LINES
@@ -35,17 +34,8 @@ LineCode = Annotated[str | None, Field(max_length=limits.AGENT_HANDLE)]
 _REPEAT = {"type": "string", "description": "An earlier order's number, or 'last'"}
 
 
-class Nothing(ToolArguments):
-    pass
-
-
 class BasketChange(WithReply):
     pass
-
-
-class CreateOrder(ToolArguments):
-    source: Literal["last_order", "cart"] | None = None
-    order: OrderNumber | None = None
 
 
 class Item(ToolArguments):
@@ -55,34 +45,18 @@ class Item(ToolArguments):
     note: LineNote = ""
 
 
-class AddToOrder(BasketChange):
+class AddLines(BasketChange):
     items: Annotated[list[Item], Field(max_length=MAX_LINES)] = []
-    repeat: Annotated[OrderNumber | Literal["last"] | None, WithJsonSchema(_REPEAT)] = None
-    product: Handle | None = None
-    quantity: Quantity | None = None
+    repeat: Annotated[OrderNumber | Literal["last", "cart"] | None, WithJsonSchema(_REPEAT)] = None
+    """Code passes ``cart`` for a cart that the customer has sent."""
 
     @model_validator(mode="after")
     def _has_lines(self) -> Self:
-        has_lines = bool(self.items or self.product)
-        if (self.product is None) != (self.quantity is None) or not (has_lines or self.repeat):
-            raise ValueError("give items, or product and quantity")
-        if has_lines and self.repeat:
+        if not (self.items or self.repeat):
+            raise ValueError("give items or repeat")
+        if self.items and self.repeat:
             raise ValueError("give repeat and items in separate calls")
         return self
-
-
-class UpdateOrderItem(BasketChange):
-    product: Handle
-    quantity: Annotated[int, Field(ge=0, le=100_000)]
-    replace_with: Handle | None = None
-    line: LineCode = None
-    options: Annotated[Options | None, Field(description="All of them")] = None
-    note: LineNote | None = None
-
-
-class RemoveFromOrder(BasketChange):
-    product: Handle
-    line: LineCode = None
 
 
 class OrderedItem(ToolArguments):
@@ -104,6 +78,8 @@ class ChangedItem(OrderedItem):
 
 
 class OrderFields(BasketChange):
+    clearable = ("note", "options", "recipient", "recipient_phone", "sender", "sender_phone")
+
     items: Annotated[list[ChangedItem], Field(max_length=MAX_LINES)] = []
     delivery: Literal["shipping", "pick_up", "last_address"] | None = None
     address: Annotated[str | None, Field(max_length=limits.ADDRESS)] = None
@@ -145,13 +121,8 @@ class OneOrder(ToolArguments):
     order: OrderNumber | None = None
 
 
-class CancelOrder(OneOrder, WithReply):
-    pass
-
-
 class OrderLookup(OneOrder, WithReply):
     about: Literal["how_to_pay", "they_paid", "all_orders", "tickets"] | None = None
-    list_all: bool = False
 
 
 def wanted_fields(arguments: Mapping[str, Any]) -> dict[str, Any]:
@@ -165,15 +136,6 @@ def wanted_fields(arguments: Mapping[str, Any]) -> dict[str, Any]:
 def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     """Build the order tools, bound to their executors."""
 
-    @tool(args_schema=CreateOrder)
-    async def create_order(
-        context: AgentContext, source: str | None = None, order: str | None = None
-    ) -> ToolOutcome | None:
-        """Fill the basket with an earlier order."""
-        if source is None and order is None:
-            return await executors["create_order"](context)
-        return await executors["fill_basket"](context, source=source or "last_order", order=order)
-
     @tool(args_schema=ChangeOrder)
     async def change_order(
         context: AgentContext, order: str | None = None, action: str | None = None, **fields: Any
@@ -183,51 +145,23 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         if action == "cancel":
             return await executors[CANCEL](context, order=order)
         if action == WITHDRAW:
-            return await executors[REQUEST_CHANGE](context, order=order, withdraw=True)
+            return await executors["request_order_change"](context, order=order, withdraw=True)
         return await executors["change_order"](context, order=order, **wanted_fields(fields))
 
-    @tool(args_schema=AddToOrder)
+    @tool(args_schema=AddLines)
     async def add_to_order(
         context: AgentContext,
         items: Sequence[Item] = (),
-        product: str | None = None,
-        quantity: int | None = None,
         repeat: str | None = None,
     ) -> ToolOutcome | None:
         """Add all new lines to the basket in one call, or repeat an order."""
+        if repeat == "cart":
+            return await executors["fill_basket"](context, source="cart")
         if repeat:
             order = None if repeat == "last" else repeat
             return await executors["fill_basket"](context, source="last_order", order=order)
-        add = executors["add_to_order"]
-        if not items:
-            return await add(context, product=product, quantity=quantity)
         lines = [WantedLine(each.product, each.quantity, each.options, each.note) for each in items]
-        listed = [(each.product, each.quantity) for each in items]
-        is_separate = product is not None and (product, quantity) not in listed
-        return await add(context, items=[(product, quantity), *lines] if is_separate else lines)
-
-    @tool(args_schema=UpdateOrderItem)
-    async def update_order_item(
-        context: AgentContext,
-        product: str,
-        quantity: int,
-        replace_with: str | None = None,
-        **details: Any,
-    ) -> ToolOutcome | None:
-        """Change a basket line. quantity is the new total; 0 removes it."""
-        if quantity == 0:
-            line = details.get("line")
-            return await executors["remove_from_order"](context, product=product, line=line)
-        return await executors["update_order_item"](
-            context, product=product, quantity=quantity, replace_with=replace_with, **details
-        )
-
-    @tool(args_schema=RemoveFromOrder)
-    async def remove_from_order(
-        context: AgentContext, product: str, **line: Any
-    ) -> ToolOutcome | None:
-        """Take a line out of the basket."""
-        return await executors["remove_from_order"](context, product=product, **line)
+        return await executors["add_to_order"](context, items=lines)
 
     @tool(args_schema=QuoteTotal)
     async def quote_total(
@@ -246,17 +180,11 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         Quote it as consent. A block confirms it and says how to pay; `reply` may be empty."""
         return await executors[CONFIRM](context, consent=consent, **note)
 
-    @tool(args_schema=CancelOrder)
-    async def cancel_order(context: AgentContext, order: str | None = None) -> ToolOutcome | None:
-        """Only if they ask: cancel the basket or any order."""
-        return await executors[CANCEL](context, order=order)
-
     @tool(args_schema=OrderLookup)
     async def get_order_status(
         context: AgentContext,
         order: str | None = None,
         about: str | None = None,
-        list_all: bool = False,
     ) -> ToolOutcome | None:
         """Look up an order by number, or the latest. they_paid: they say so or send a receipt."""
         if about == "how_to_pay":
@@ -265,24 +193,8 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
             return await executors[CHECK_PAYMENT](context, order=order)
         if about == "tickets":
             return await executors["get_ticket_status"](context)
-        if list_all or about == "all_orders":
+        if about == "all_orders":
             return await executors["get_customer_orders"](context)
         return await executors["get_order_status"](context, order=order)
 
-    @tool(args_schema=Nothing)
-    async def get_customer_orders(context: AgentContext) -> ToolOutcome | None:
-        """List their latest orders."""
-        return await executors["get_customer_orders"](context)
-
-    return [
-        create_order,
-        add_to_order,
-        update_order_item,
-        remove_from_order,
-        quote_total,
-        confirm_order,
-        cancel_order,
-        change_order,
-        get_order_status,
-        get_customer_orders,
-    ]
+    return [add_to_order, quote_total, confirm_order, change_order, get_order_status]

@@ -2,40 +2,37 @@
 
 from collections.abc import Iterable, Mapping
 from types import MappingProxyType
-from typing import Any
+from typing import Any, cast
 
 from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 
-from commerce_agent.application.agent_tools.context import ToolExecutor
+from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.catalogue_tools import catalogue_tools
 from commerce_agent.infrastructure.llm.tools.customer_tools import customer_tools
+from commerce_agent.infrastructure.llm.tools.decoding import decode_arguments
 from commerce_agent.infrastructure.llm.tools.delivery_tools import delivery_tools
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import hand_over_tools
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import knowledge_tools
 from commerce_agent.infrastructure.llm.tools.label_tools import label_tools
 from commerce_agent.infrastructure.llm.tools.order_request_tools import order_request_tools
 from commerce_agent.infrastructure.llm.tools.order_tools import order_tools
-from commerce_agent.infrastructure.llm.tools.payment_tools import payment_tools
+from shared.compat.tools import REMOVED_TOOLS, offered_call
 
 _ANY_STATE = (
-    *("search_products", "get_product_details", "check_stock", "send_product_image"),
-    *("search_knowledge", "quote_shipping", "add_to_order", "create_order"),
-    *("get_order_status", "get_customer_orders", "initiate_payment", "check_payment_status"),
-    *("change_order", "cancel_order", "request_order_change", "request_return"),
-    *("get_customer_profile", "update_customer_profile", "stop_messages"),
-    *("ask_staff", "create_ticket", "get_ticket_status", "hand_over_to_human"),
+    *("search_products", "search_knowledge", "quote_shipping", "add_to_order"),
+    *("get_order_status", "change_order", "request_return", "update_customer_profile"),
+    *("ask_staff", "hand_over_to_human"),
     *("label_conversation", "get_available_labels", "remove_label"),
 )
-_BASKET = ("update_order_item", "remove_from_order", "quote_total")
 
 TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
     dict.fromkeys(ConversationState, _ANY_STATE)
     | {
-        ConversationState.ORDERING: (*_ANY_STATE, *_BASKET),
-        ConversationState.CHECKOUT: (*_ANY_STATE, *_BASKET, "confirm_order"),
+        ConversationState.ORDERING: (*_ANY_STATE, "quote_total"),
+        ConversationState.CHECKOUT: (*_ANY_STATE, "quote_total", "confirm_order"),
     }
 )
 """The tools that may run in each state. No state changes the offer, so it stays cached."""
@@ -46,7 +43,7 @@ _NO_BASKET = (
 )
 _INSTEAD: Mapping[str, str] = MappingProxyType(
     {
-        **dict.fromkeys(_BASKET, _NO_BASKET),
+        "quote_total": _NO_BASKET,
         "confirm_order": "No recap awaits a yes. Call quote_total and wait for the answer.",
     }
 )
@@ -70,7 +67,6 @@ class ToolRegistry:
             *knowledge_tools(executors),
             *order_tools(executors),
             *order_request_tools(executors),
-            *payment_tools(executors),
             *delivery_tools(executors),
             *label_tools(executors),
             *customer_tools(executors),
@@ -86,13 +82,23 @@ class ToolRegistry:
             for ordered in (False, True)
         }
         every = {name: tool for tools in self._offered.values() for name, tool in tools.items()}
-        self._names = frozenset(every)
         self.all_schemas = _schemas(every.values())
         """The schemas of all tools, before they are reduced to what a shop can use."""
+        functions = (schema["function"] for schema in self.all_schemas)
+        self._parameters = {function["name"]: function["parameters"] for function in functions}
+
+    def decode(self, name: str, args: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Decode the harmless spellings in a call's arguments."""
+        built_in = self._tools.get(name)
+        clearable = arguments_of(built_in).clearable if built_in else None
+        return decode_arguments(args, self._parameters.get(name, {}), clearable)
 
     def find(self, name: str, state: ConversationState, ordered: bool = False) -> BaseTool | None:
         """Return the named tool if it may run in this state."""
-        return self._offered[state, ordered].get(name)
+        tools = self._offered[state, ordered]
+        if REMOVED_TOOLS.get(name) in tools:
+            return _under_old_name(name, tools)
+        return tools.get(name)
 
     def schemas(self, state: ConversationState, ordered: bool = False) -> list[dict[str, Any]]:
         """Build the schemas of the tools that may run in this state."""
@@ -105,10 +111,26 @@ class ToolRegistry:
         return f"{name} cannot run now. {_INSTEAD.get(name, 'Answer without it.')}"
 
     def __contains__(self, name: str) -> bool:
-        return name in self._names
+        return name in self._parameters
 
     def names(self, state: ConversationState, ordered: bool = False) -> tuple[str, ...]:
         return tuple(self._offered[state, ordered])
+
+
+def arguments_of(tool: BaseTool) -> type[ToolArguments]:
+    """Return the model that validates a registered tool's arguments."""
+    return cast("type[ToolArguments]", tool.args_schema)
+
+
+def _under_old_name(name: str, tools: Mapping[str, BaseTool]) -> BaseTool:
+    """Build a removed tool for a program that asks for it by name."""
+
+    async def execute(context: AgentContext, **old_arguments: Any) -> Any:
+        offered, arguments = offered_call(name, old_arguments)
+        tool: Any = tools[offered]
+        return await tool.coroutine(context, **arguments_of(tool).model_validate(arguments).given())
+
+    return tools[REMOVED_TOOLS[name]].model_copy(update={"name": name, "coroutine": execute})
 
 
 def _bind_executor(tool: BaseTool, executors: Mapping[str, ToolExecutor]) -> BaseTool:

@@ -40,6 +40,7 @@ from commerce_agent.infrastructure.persistence.conversations.trial import TEST_C
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes
 from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL
 from commerce_agent.infrastructure.persistence.turns.questions import MESSAGE_ORDER_SQL
+from commerce_agent.infrastructure.persistence.turns.step_outcomes import outcome_of
 from commerce_agent.infrastructure.persistence.work.chats import AWAITS_ANSWER, needs_person
 from shared.channels.attention import Attention
 from shared.channels.errors import SendHeld
@@ -341,11 +342,13 @@ def _is_attachment(row: Mapping[Any, Any]) -> bool:
 
 
 def _step(row: Mapping[Any, Any]) -> StepRow:
+    no_outcome: Mapping[str, Any] = {"action": None, "outcome": None, "error": None, "details": {}}
     return from_row(
         StepRow,
         row,
         body={name: value for name, value in row["body"].items() if name != "provider_data"},
         at=row["created_at"],
+        **(outcome_of(row["body"]) if row["kind"] == "tool" else no_outcome),
     )
 
 

@@ -11,6 +11,7 @@ from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_UP_FIGURES
 from commerce_agent.infrastructure.persistence.reports.order_facts import ORDER_FIGURES
 from commerce_agent.infrastructure.persistence.reports.return_facts import RETURN_FIGURES
+from commerce_agent.infrastructure.persistence.turns.step_outcomes import IS_EMPTY_SEARCH
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import SHOWN_ACTIVITY
 
@@ -58,8 +59,7 @@ _ACTIVITY = f"""
                        CASE WHEN kind = 'tool' OR {_IS_UNPRICED} THEN 1
                             ELSE (body ->> 'cost_nanos')::bigint END
                 FROM turn_steps WHERE tenant_id = :tenant AND turn_id = t.id
-                  AND (kind = 'model' OR kind = 'tool' AND name = 'search_products'
-                       AND strpos(result, '"products":[]') > 0) OFFSET 0) s
+                  AND (kind = 'model' OR kind = 'tool' AND {IS_EMPTY_SEARCH}) OFFSET 0) s
             WHERE t.conversation_id = c.id AND t.started_at >= c.since - interval '1 day'
             OFFSET 0) a
         WHERE a.at >= c.since

@@ -9,10 +9,11 @@ from itertools import islice
 from typing import Any, Final
 from uuid import UUID
 
-import orjson
 from pydantic import TypeAdapter
 
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.ports.turns.background import Background, Lookup, PublicVoucher
+from commerce_agent.application.ports.turns.tool_names import CHECK_PAYMENT, ORDER_STATUS, PAY
 from commerce_agent.domain.entities.payments.proof import UnmatchedProof
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.voucher import Uses, VoucherTerms
@@ -25,11 +26,13 @@ from commerce_agent.infrastructure.persistence.turns.small_catalogue import (
     CATALOGUE_SQL,
     to_catalogue,
 )
+from commerce_agent.infrastructure.persistence.turns.step_outcomes import IS_LOOKUP, outcome_of
 from commerce_agent.infrastructure.persistence.vouchers import HOLDS_USE
 from shared.persistence.metadata import sql_list
 
 _MAX_CATEGORIES: Final = 20
 _MAX_VOUCHERS: Final = 5
+_ORDER_LOOKUPS: Final = (ORDER_STATUS, "get_customer_orders", CHECK_PAYMENT, PAY)
 _FACTS: Final = TypeAdapter(TurnFacts)
 _PROOFS: Final = TypeAdapter(tuple[UnmatchedProof, ...])
 
@@ -108,16 +111,9 @@ _BLOCKS = f"""
     WHERE text <> '' ORDER BY at DESC LIMIT 12
 """  # noqa: S608 - constants
 _LOOKUPS = f"""
-    SELECT jsonb_build_array(s.name, s.body #> '{{request,args}}', s.result, s.body -> 'known',
-                             s.body -> 'facts', ARRAY({_VALID_PASSAGES}))
+    SELECT jsonb_build_array(s.body - 'blocks' - 'handles', ARRAY({_VALID_PASSAGES}))
     {_EARLIER_STEPS}
-    WHERE (s.name IN ('search_knowledge', 'get_order_status', 'create_ticket')
-           OR s.name IN ('quote_shipping', 'quote_total', 'change_order')
-              AND strpos(s.result, '"rates"') > 0
-           OR s.name = 'ask_staff' AND strpos(s.result, '"ticket"') > 0
-           OR strpos(s.result, '"if_approved"') > 0
-           OR starts_with(s.result, '{{"untrusted_data"'))
-      AND s.body -> 'facts' IS NOT NULL AND starts_with(s.result, '{{')
+    WHERE {IS_LOOKUP} AND s.body -> 'facts' IS NOT NULL
     ORDER BY earlier.started_at DESC, earlier.id DESC, s.step DESC, s.call LIMIT 8
 """
 _CORRECTIONS = """
@@ -177,9 +173,9 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
     categories = row["categories"]
     looked_up = (
         order["id"]
-        for name, _, _, known, *_ in row["lookups"]
-        if name == "get_order_status"
-        for order in (known or {}).get("orders", ())
+        for body, _ in row["lookups"]
+        if outcome_of(body)["action"] in _ORDER_LOOKUPS
+        for order in body.get("known", {}).get("orders", ())
         if order.get("id") and order.get("number")
     )
     listed = (*row["orders"], *row["delivered"], *row["with_returns"], *row["with_requests"])
@@ -214,20 +210,24 @@ def _lookups(rows: list[Any], tenant: Tenant) -> Iterator[Lookup]:
     """Yield the newest result of each call. Orders are left out, because they are read anew."""
     custom = {tool.definition.prompt_name for tool in tenant.custom_tools if tool.definition.active}
     seen: list[Any] = []
-    for name, args, result, stored, facts, passages in rows:
+    for body, passages in rows:
+        step = outcome_of(body)
+        name = step["action"]
+        args = body["request"]["args"]
         is_repeated = (name, args) in seen and not passages
-        if name == "get_order_status" or is_repeated:
+        if name in _ORDER_LOOKUPS or is_repeated:
             continue
 
-        data = orjson.loads(result)
-        known = _FACTS.validate_python(stored or {})
+        known = _FACTS.validate_python(body.get("known", {}))
         for text in known.knowledge:
             if text in passages and text not in seen:
-                shown = {"passage": text} if data.get("found") else {}
+                shown = {"passage": text} if step["outcome"] is Outcome.DONE else {}
                 yield Lookup(shown=shown, known=TurnFacts(knowledge=(text,)))
         seen += [(name, args), *passages]
 
-        lookup = _result_lookup(name, args, data, known, facts, is_custom=name in custom)
+        lookup = _result_lookup(
+            name, args, step["details"], known, body["facts"], is_custom=name in custom
+        )
         if lookup is not None:
             yield lookup
 
@@ -235,8 +235,8 @@ def _lookups(rows: list[Any], tenant: Tenant) -> Iterator[Lookup]:
 def _result_lookup(
     name: str, args: Any, data: Any, known: TurnFacts, facts: list[Any], *, is_custom: bool
 ) -> Lookup | None:
-    """Return what later turns keep of a tool's result, apart from its passages."""
-    if rates := data.get("error", data).get("rates"):
+    """Return what later turns keep of a step's details, apart from its passages."""
+    if rates := data.get("rates"):
         place = args.get("place") or args.get("address") or "the basket's address"
         shown = {"shipping_to": place, "rates": rates}
         return Lookup(shown=shown, known=TurnFacts(amounts=known.amounts))
@@ -245,7 +245,7 @@ def _result_lookup(
         shown = {key: data[key] for key in ("order", "if_approved")}
         return Lookup(shown=shown, known=TurnFacts())
 
-    if is_custom:
+    if is_custom and "untrusted_data" in data:
         shown = {"tool": name, "arguments": args, "untrusted_data": data["untrusted_data"]}
         return Lookup(shown=shown, known=known)
 

@@ -35,6 +35,7 @@ from commerce_agent.infrastructure.persistence.turns.questions import (
     question_from_json,
     question_to_json,
 )
+from commerce_agent.infrastructure.persistence.turns.step_outcomes import outcome_of
 from shared.channels.choices import Choices
 from shared.kernel.cart import Cart
 
@@ -90,6 +91,10 @@ def to_json(step: JournalStep) -> dict[str, Any]:
         return {
             "request": _request(step.request),
             "result": step.result,
+            "action": step.action,
+            "outcome": step.outcome.value,
+            **({"error": step.error} if step.error else {}),
+            **({"details": dict(step.details)} if step.details else {}),
             "facts": [[fact.kind.value, fact.value] for fact in step.facts],
             "handles": [handle_to_json(handle) for handle in step.handles],
             "state": step.state.value if step.state else None,
@@ -138,6 +143,7 @@ def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
             images=tuple(body.get("images", ())),
             shows=_SHOWS.validate_python(body.get("shows", {})),
             known=_FACTS.validate_python(body.get("known", {})),
+            **outcome_of(body),
         )
     if kind == "check":
         return _REJECTION.validate_python(body)

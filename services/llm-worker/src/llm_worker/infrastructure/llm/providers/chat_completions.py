@@ -59,7 +59,7 @@ class ChatCompletions:
             model=str(request.config.model),
             messages=[_write_message(each, quirks) for each in with_breakpoint(request)],
             temperature=request.temperature,
-            tools=list(request.tools) or None,
+            tools=[_write_tool(tool, quirks) for tool in request.tools] or None,
             tool_choice="required" if request.forces_tool else None,
             response_format={"type": "json_schema", "json_schema": form} if form else None,
             stream_options={"include_usage": True} if asks_usage else None,
@@ -125,6 +125,13 @@ def _effort(request: Request) -> Json:
     if Quirk.NESTED_EFFORT in request.quirks:
         return {"reasoning": {"effort": effort.value}}
     return {"reasoning_effort": effort.value}
+
+
+def _write_tool(tool: Json, quirks: Quirks) -> Json:
+    """Say that a tool is not strict, or some gateways make every optional argument required."""
+    if Quirk.NO_STRICT_FIELD in quirks:
+        return tool
+    return {**tool, "function": {"strict": False, **tool["function"]}}
 
 
 def _write_message(replayed: Replayed, quirks: Quirks) -> Json:

@@ -26,6 +26,8 @@ class Quirk(StrEnum):
     """The server turned out not to have it; overrides `RESPONSES_API`."""
     NO_TEMPERATURE = auto()
     NO_FORCED_TOOL = auto()
+    NO_STRICT_FIELD = auto()
+    """The server does not know a tool's field ``strict``."""
     NO_JSON_SCHEMA = auto()
     NO_STREAM_USAGE = auto()
     NO_ENCRYPTED_REASONING = auto()
@@ -53,7 +55,7 @@ Quirks: TypeAlias = frozenset[Quirk]
 
 _OF_PRESETS: Mapping[Preset, set[Quirk]] = {
     Preset.AZURE: {Quirk.MAX_COMPLETION_TOKENS},
-    Preset.GEMINI: {Quirk.NEEDS_SIGNATURE},
+    Preset.GEMINI: {Quirk.NEEDS_SIGNATURE, Quirk.NO_STRICT_FIELD},
     Preset.DEEPSEEK: {Quirk.NEEDS_REASONING_CONTENT, Quirk.NO_FORCED_TOOL, Quirk.NO_JSON_SCHEMA},
     Preset.GROQ: {Quirk.MAX_COMPLETION_TOKENS},
     Preset.OPENROUTER: {Quirk.NESTED_EFFORT},
@@ -67,6 +69,7 @@ _NAMED_IN_ERROR: Mapping[Quirk, tuple[str, ...]] = {
     Quirk.NO_TEMPERATURE: ("temperature",),
     Quirk.NO_FORCED_TOOL: (r"tool[_ ]choice|forced tool",),
     Quirk.NO_JSON_SCHEMA: (r"response_format|json[_ ]schema|(text|output_config)\.format",),
+    Quirk.NO_STRICT_FIELD: (r"\bstrict\b",),
     Quirk.NO_STREAM_USAGE: ("stream_options",),
     Quirk.NO_ENCRYPTED_REASONING: (r"encrypted.content|\binclude['\"`]", _UNKNOWN),
     Quirk.MAX_COMPLETION_TOKENS: ("max_tokens", _UNKNOWN),

@@ -1,0 +1,101 @@
+"""Reads a stored tool step's action and outcome, in Python and in SQL.
+
+Releases up to 0.5.0 store neither, also after a rollback. Only this module derives them, from the
+result that was written for the model.
+"""
+
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any, Final, TypedDict
+
+import orjson
+
+from commerce_agent.application.ports.turns.actions import Outcome, action_of
+
+IS_EMPTY_SEARCH: Final = """
+    (name = 'search_products' AND CASE WHEN body -> 'outcome' IS NULL
+        THEN strpos(result, '"products":[]') > 0
+        ELSE body ->> 'action' = 'search_products' AND body ->> 'outcome' = 'nothing' END)
+"""
+"""A condition on a tool's row of ``turn_steps``."""
+IS_LOOKUP: Final = """
+    CASE WHEN s.body -> 'outcome' IS NULL
+        THEN s.name IN ('search_knowledge', 'get_order_status', 'create_ticket')
+             OR s.result ~ '"(rates|ticket|if_approved|untrusted_data)":'
+        ELSE s.body ->> 'action' IN ('search_knowledge', 'get_order_status', 'get_customer_orders',
+                                     'check_payment_status', 'create_ticket')
+             OR s.body -> 'details' ?| ARRAY['rates', 'if_approved', 'untrusted_data'] END
+"""
+"""The condition that later turns may cite the tool step ``s``."""
+
+_DETAILS: Final = ("rates", "if_approved", "untrusted_data")
+_FINDINGS: Final = ("products", "found", "sent_with_reply", "listed", "applied", "removed")
+
+
+class StepOutcome(TypedDict):
+    """The fields of a `ToolResultStep` that say what happened."""
+
+    action: str
+    outcome: Outcome
+    error: str | None
+    details: Mapping[str, Any]
+
+
+def outcome_of(body: Mapping[str, Any]) -> StepOutcome:
+    """Read the body of a tool step that any release has stored."""
+    if "outcome" not in body:
+        return _derive(body)
+    return StepOutcome(
+        action=body["action"],
+        outcome=Outcome(body["outcome"]),
+        error=body.get("error"),
+        details=body.get("details", {}),
+    )
+
+
+def _derive(body: Mapping[str, Any]) -> StepOutcome:
+    request = body["request"]  # retention leaves only the query of an empty search
+    action = action_of(request.get("name", "search_products"), request["args"])
+    data = _parse(body.get("result", ""))
+    if "error" not in data:
+        outcome = _outcome(action, data, body)
+        return StepOutcome(action=action, outcome=outcome, error=None, details=_details(data))
+
+    error = data["error"] if isinstance(data["error"], dict) else {}
+    code = str(error.pop("code", "error"))
+    error.pop("message", None)
+    return StepOutcome(action=action, outcome=Outcome.of_error(code), error=code, details=error)
+
+
+def _parse(result: str) -> dict[str, Any]:
+    with suppress(orjson.JSONDecodeError):
+        if isinstance(data := orjson.loads(result), dict):
+            return data
+    return {}
+
+
+def _outcome(action: str, data: Mapping[str, Any], body: Mapping[str, Any]) -> Outcome:
+    blocks = [block for block in body.get("blocks", ()) if block["text"]]
+    is_request = any(block["name"].startswith(("change ", "return ", "deal")) for block in blocks)
+    if data.get("confirmed"):
+        return Outcome.PLACED
+    if data.get("staff_asked") or (is_request and not data.get("withdrawn")):
+        return Outcome.ASKED_STAFF
+    if "cancelled" in data and data.get("order"):
+        return Outcome.CANCELLED
+    if data.get("asks") or "needs" in data:
+        return Outcome.SHOWED_RECAP if "order" in data else Outcome.ASKED_CUSTOMER
+    if action == "notify_when_back":
+        return Outcome.done_if(data.get("recorded"))
+    return Outcome.done_if(all(data[key] for key in _FINDINGS if key in data))
+
+
+def _details(data: Mapping[str, Any]) -> dict[str, Any]:
+    match data:
+        case {"available": False, "name": name, "variants": [{"name": variant}]}:
+            return {"sold_out": f"{name} {variant}"}
+        case {"found": _, "passages": passages}:
+            return {"passages": data.get("related") or passages}
+        case {"if_approved": prices, "order": number}:
+            return {"order": number, "if_approved": prices}
+    return {key: data[key] for key in _DETAILS if key in data}

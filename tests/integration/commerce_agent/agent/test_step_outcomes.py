@@ -1,0 +1,45 @@
+"""The journal says what each tool call did, also where an earlier release wrote it."""
+
+import json
+
+import pytest
+
+from commerce_agent.infrastructure.persistence.turns.step_outcomes import outcome_of
+from tests.support.commerce.consent import chat as chat
+from tests.support.fakes.scripted_model import asks, says
+
+
+@pytest.mark.quick
+async def test_the_steps_of_a_sale_store_what_happened(chat):
+    await chat.place()
+    calls = asks(
+        ("search_products", {"query": "xylophone"}),
+        ("add_to_order", {"items": [{"product": "p99", "quantity": 1}]}),
+        ("ask_staff", {"question": "Bocor", "ticket": "Paket"}),
+        ("ask_staff", {"question": "Ada xylophone?"}),
+    )
+    await chat.say("ada xylophone?", calls, says("Baik, Kak."))
+    await chat.say("aduh ga jadi deh", asks(("change_order", {"action": "cancel"})), says("Baik."))
+    await chat.say("iya tolong")
+
+    rows = await chat.chat_env.db.fetch(
+        "SELECT body::text FROM turn_steps WHERE kind = 'tool' ORDER BY turn_id, step, call"
+    )
+    bodies = [json.loads(row["body"]) for row in rows]
+    assert [(body["action"], body["outcome"]) for body in bodies] == [
+        ("search_products", "done"),
+        ("add_to_order", "done"),
+        ("quote_total", "showed_recap"),
+        ("confirm_order", "placed"),
+        ("initiate_payment", "done"),
+        ("search_products", "nothing"),
+        ("add_to_order", "refused"),
+        ("create_ticket", "done"),
+        ("ask_staff", "asked_staff"),
+        ("cancel_order", "refused"),
+        ("cancel_order", "cancelled"),
+    ]
+    for body in bodies:
+        stored = outcome_of(body)
+        as_released = {key: value for key, value in body.items() if key not in stored}
+        assert outcome_of(as_released) == stored
