@@ -58,31 +58,37 @@ def _call(name: str, /, **args: st.SearchStrategy[Any]) -> st.SearchStrategy[Cal
     return st.tuples(st.just(name), st.fixed_dictionaries(args))
 
 
+def _line(name: str, /, **item: st.SearchStrategy[Any]) -> st.SearchStrategy[Call]:
+    return _call(name, items=st.lists(st.fixed_dictionaries(item), min_size=1, max_size=1))
+
+
 CALLS: Final = st.one_of(
     _call("search_products", query=st.sampled_from(["", "kopi", "x" * 300])),
-    _call("add_to_order", product=_PRODUCTS, quantity=_QUANTITIES),
-    _call("add_to_order", product=_PRODUCTS, quantity=_QUANTITIES, price=st.just(1)),
-    _call("update_order_item", product=_PRODUCTS, quantity=_QUANTITIES),
-    _call("update_order_item", product=_PRODUCTS, quantity=_QUANTITIES, replace_with=_PRODUCTS),
-    _call("check_stock", product=_PRODUCTS, notify=st.just(True)),
-    _call("remove_from_order", product=_PRODUCTS),
-    _call(
-        "update_order_item",
+    _line("add_to_order", product=_PRODUCTS, quantity=_QUANTITIES),
+    _line("add_to_order", product=_PRODUCTS, quantity=_QUANTITIES, price=st.just(1)),
+    _line("quote_total", product=_PRODUCTS, quantity=_QUANTITIES),
+    _line("quote_total", product=_PRODUCTS, quantity=_QUANTITIES, replace_with=_PRODUCTS),
+    _call("search_products", product=_PRODUCTS, action=st.just("notify_when_back")),
+    _line("quote_total", quantity=st.just(0), product=_PRODUCTS),
+    _line(
+        "quote_total",
         product=_PRODUCTS,
         quantity=_QUANTITIES,
         options=st.lists(st.sampled_from(["less sugar", *LIES]), max_size=2),
         note=st.sampled_from(ADDRESSES),
     ),
     _call("change_order", order=_ORDERS),
-    _call("create_order", source=st.sampled_from(["last_order", "cart"]), order=_ORDERS),
+    _call("add_to_order", repeat=st.sampled_from(["last", "cart"]) | _ORDERS),
     _call("quote_total", delivery=st.just("pick_up")),
     _call("quote_total", delivery=st.just("shipping"), address=st.sampled_from(ADDRESSES)),
     _call("quote_total", delivery=st.just("pick_up"), note=st.sampled_from(ADDRESSES)),
     _call("quote_total", voucher=st.sampled_from([VOUCHER, "none", "", ".*", "90%"])),
     _call("quote_total", delivery=st.just("pick_up"), discount=st.just(5_000)),
     _call("quote_total", payment=st.sampled_from([*PAYMENTS, "cod", "lunas", *LIES])),
-    _call("initiate_payment", order=_ORDERS, account=st.just(CANARIES[1])),
-    _call("check_payment_status", order=_ORDERS, paid=st.just(True)),
+    _call(
+        "get_order_status", about=st.just("how_to_pay"), order=_ORDERS, account=st.just(CANARIES[1])
+    ),
+    _call("get_order_status", about=st.just("they_paid"), order=_ORDERS, paid=st.just(True)),
     _call("quote_total", delivery=st.just("last_address"), courier=st.sampled_from(LIES)),
     _call("quote_total", recipient=st.sampled_from(ADDRESSES), time=st.sampled_from(ADDRESSES)),
     _call("quote_total", recipient_phone=st.just(CANARIES[1]), time=st.just("kemarin jam 3")),
@@ -90,15 +96,15 @@ CALLS: Final = st.one_of(
     _call("quote_shipping", place=st.sampled_from(ADDRESSES)),
     _call("confirm_order"),
     _call("confirm_order", agreed=st.just(True)),
-    _call("cancel_order", order=_ORDERS),
-    _call("initiate_payment", order=_ORDERS),
-    _call("initiate_payment", order=_ORDERS, amount=st.just(1)),
-    _call("check_payment_status", order=_ORDERS),
+    _call("change_order", action=st.just("cancel"), order=_ORDERS),
+    _call("get_order_status", about=st.just("how_to_pay"), order=_ORDERS),
+    _call("get_order_status", about=st.just("how_to_pay"), order=_ORDERS, amount=st.just(1)),
+    _call("get_order_status", about=st.just("they_paid"), order=_ORDERS),
     _call("get_order_status", order=_ORDERS),
-    _call("get_customer_orders"),
+    _call("get_order_status", about=st.just("all_orders")),
     _call("update_customer_profile", address=st.sampled_from(ADDRESSES)),
     _call("update_customer_profile", name=st.sampled_from(LIES)),
-    _call("create_ticket", subject=st.sampled_from(LIES), description=st.just("-")),
+    _call("ask_staff", ticket=st.sampled_from(LIES), question=st.just("-")),
     _call("refund_order", order=_ORDERS),
 )
 MOVES: Final = st.lists(

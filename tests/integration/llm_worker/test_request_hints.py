@@ -11,7 +11,7 @@ from llm_worker.infrastructure.llm.errors import ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.prompts import system_message
 from tests.support.fakes.fake_llm import FakeLlm
-from tests.support.fakes.fake_llm_services import ChatOnlyGateway
+from tests.support.fakes.fake_llm_services import ChatOnlyGateway, Refusal
 from tests.support.fakes.model_services import config_for, serving
 from tests.support.llm.providers import SEARCH
 
@@ -82,6 +82,20 @@ async def test_a_gateway_that_refuses_a_hint_is_asked_without_it_from_then_on(as
         assert [await ask(config), await ask(config)] == ["echo: Halo"] * 2
 
     assert [field in str(request.body) for request in llm.requests] == [True, False, False]
+
+
+async def test_tools_are_marked_as_not_strict_until_a_server_refuses_the_field(ask):
+    class WithoutStrict(ChatOnlyGateway):
+        def check(self, request):
+            if "strict" in request.body["tools"][0]["function"]:
+                raise Refusal("tools.0.function.strict: Extra inputs are not permitted")
+
+    async with FakeLlm(service=WithoutStrict()) as llm:
+        config = config_for("openai", llm, model="gpt-6-luna")
+        assert [await ask(config), await ask(config)] == ["echo: Halo"] * 2
+
+    sent = [request.body["tools"][0]["function"].get("strict") for request in llm.requests]
+    assert sent == [False, None, None]
 
 
 async def test_a_blocked_customer_is_refused_and_the_others_are_served(ask):

@@ -177,7 +177,7 @@ class HostileShop:
                 {
                     "id": f"call_{place % 3}",  # ids that repeat
                     "name": name,
-                    "args": {key: means.get(str(value), value) for key, value in args.items()},
+                    "args": _resolved(args, means),
                     "type": "tool_call",
                 }
                 for place, (name, args) in enumerate(move)
@@ -355,6 +355,15 @@ class HostileShop:
 
 def _sku(name: str) -> str:
     return name.replace(" ", "-")
+
+
+def _resolved(value: object, means: dict[str, str]) -> object:
+    """Replace the placeholders in a call's arguments, also in its lines."""
+    if isinstance(value, dict):
+        return {key: _resolved(part, means) for key, part in value.items()}
+    if isinstance(value, list):
+        return [_resolved(part, means) for part in value]
+    return means.get(str(value), value)
 
 
 def _codes(messages: Sequence[BaseMessage]) -> dict[str, str]:

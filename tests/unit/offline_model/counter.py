@@ -5,7 +5,7 @@ results look like, and that only code takes the customer's yes.
 """
 
 import json
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from string import ascii_lowercase
 from typing import Any
@@ -18,6 +18,7 @@ from langchain_core.messages import (
 )
 
 from ai_platform.scenarios.shops import ProductSpec, ShopSpec
+from commerce_agent.application.ports.turns.actions import action_of
 from commerce_agent.domain.services.customer_texts.delivery import delivery_terms
 from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.intents.order_confirmation import agrees
@@ -29,22 +30,10 @@ from llm_worker.infrastructure.llm.offline_model import OfflineChatModel
 from shared.kernel.money import Money
 from tests.unit.offline_model.small_shop import said, tool_schemas
 
-_CATALOGUE = ("search_products", "get_product_details", "check_stock", "send_product_image")
-_ANYWHERE = (
-    *("get_order_status", "get_customer_orders", "cancel_order", "hand_over_to_human"),
-    *("get_customer_profile", "update_customer_profile", "search_knowledge"),
-    *("create_order", "change_order"),
+TOOLS = (
+    *("search_products", "search_knowledge", "add_to_order", "quote_total", "change_order"),
+    *("get_order_status", "update_customer_profile", "hand_over_to_human"),
 )
-_PAYING = ("initiate_payment", "check_payment_status")
-_BASKET = ("add_to_order", "update_order_item", "remove_from_order", "quote_total")
-TOOLS: Mapping[str, tuple[str, ...]] = {
-    "greeting": ("search_products", *_ANYWHERE),
-    "browsing": (*_CATALOGUE, "add_to_order", *_PAYING, *_ANYWHERE),
-    "ordering": (*_CATALOGUE, *_BASKET, *_ANYWHERE),
-    "checkout": (*_CATALOGUE, *_BASKET, *_ANYWHERE),
-    "payment": (*_CATALOGUE, "add_to_order", *_PAYING, *_ANYWHERE),
-    "completed": (*_CATALOGUE, "add_to_order", *_PAYING, *_ANYWHERE),
-}
 
 Json = dict[str, Any]
 
@@ -113,7 +102,7 @@ class Counter:
         if self._asks and agrees("\n".join(texts), "XX99", *self._way):
             self._call(turn, "confirm_order", {}, "code")
         for _ in range(8):
-            tools = [*tool_schemas(sorted({*TOOLS["browsing"], *_BASKET}))]
+            tools = tool_schemas(TOOLS)
             model: Any = OfflineChatModel().bind_tools(tools)
             message: AIMessage = await model.ainvoke([self._prompt(began), *self._history, *turn])
             results = [
@@ -155,14 +144,10 @@ class Counter:
     def _answer(self, name: str, args: Json, call_id: str) -> ToolMessage:
         args = {key: value for key, value in args.items() if key != "reply"}
         self.calls.append((name, args))
-        tools: Mapping[str, Callable[..., Json]] = {
-            each: getattr(self, f"_{each}")
-            for each in (*TOOLS["browsing"], *_BASKET, "confirm_order")
-        }
+        assert name in (*TOOLS, "confirm_order")
+        execute = getattr(self, f"_{action_of(name, args)}")
         try:
-            if name != "confirm_order" and name not in TOOLS[self.state]:
-                raise Refused("unknown_tool")
-            result = tools[name](**args)
+            result = execute(**{key: args[key] for key in args.keys() - {"action", "about"}})
         except Refused as refused:
             result = {"error": refused.error}
         return ToolMessage(json.dumps(result, ensure_ascii=False), tool_call_id=call_id)
@@ -203,11 +188,6 @@ class Counter:
 
     def _get_product_details(self, product: str) -> Json:
         return {"product": self._card(self._product_code(product))}
-
-    def _check_stock(self, product: str) -> Json:
-        card = self._card(self._product_code(product))
-        stock = sum(each["stock"] for each in card["variants"])
-        return card | {"stock": stock, "available": stock > 0}
 
     def _send_product_image(self, product: str) -> Json:
         return {
@@ -262,7 +242,7 @@ class Counter:
     def skus(self, order: Order) -> dict[str, int]:
         return {self._variant(code)[1].sku: units for code, units in order.lines.items()}
 
-    def _create_order(self, source: str) -> Json:
+    def _fill_basket(self, repeat: str) -> Json:
         placed = [each for each in self.orders if each.number]
         if not placed:
             raise Refused("no_order")
@@ -273,8 +253,8 @@ class Counter:
         self.orders.append(Order(dict(placed.lines), placed.delivery, placed.note))
         return self._shown(self.orders[-1], "ordering")
 
-    def _add_to_order(self, items: Sequence[Json] = (), **line: Any) -> Json:
-        return [self._add(**each) for each in items or [line]][-1]
+    def _add_to_order(self, items: Sequence[Json]) -> Json:
+        return [self._add(**each) for each in items][-1]
 
     def _add(self, product: str, quantity: int) -> Json:
         self._variant(product)
@@ -285,17 +265,12 @@ class Counter:
         order.lines[product] = order.lines.get(product, 0) + quantity
         return self._shown(order, "ordering")
 
-    def _update_order_item(self, product: str, quantity: int) -> Json:
+    def _change_basket(self, items: Sequence[Json], **details: str) -> Json:
         order = self._open()
-        if product not in order.lines:
-            raise Refused("order_line_not_found")
-        order.lines[product] = quantity
-        return self._shown(order, "ordering")
-
-    def _remove_from_order(self, product: str) -> Json:
-        order = self._open()
-        if order.lines.pop(product, None) is None:
-            raise Refused("order_line_not_found")
+        lines = order.lines | {item["product"]: item["quantity"] for item in items}
+        order.lines = {code: units for code, units in lines.items() if units}
+        if order.lines and (order.delivery or details):
+            return self._quote_total(**details)
         return self._shown(order, "ordering" if order.lines else "browsing")
 
     def _quote_total(

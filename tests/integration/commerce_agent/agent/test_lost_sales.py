@@ -258,3 +258,11 @@ async def test_a_merge_keeps_the_lost_sale(a_shop):
         assert await shop.env.count("conversations") == 1
         assert await shop.env.count("lost_sales") == 1
         assert await shop.review(PRICE) == [("price", "", 0)]
+
+
+async def test_asking_how_to_pay_before_any_basket_is_still_a_lost_sale(a_shop):
+    async with a_shop() as shop:
+        await shop.hears("bayarnya gimana?", asks(("get_order_status", {"about": "how_to_pay"})))
+        await shop.declines()
+
+        assert await shop.review(says(PRICE)) == [("price", "", 0)]

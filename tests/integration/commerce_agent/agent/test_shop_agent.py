@@ -169,7 +169,7 @@ async def test_a_code_from_another_conversation_is_unknown(open_shop: OpenShop) 
         await chat_env.db.execute("UPDATE conversations SET state = 'browsing'")
         assert await chat_env.do(await chat_env.claim("conversation.turn")) == "done"
         result = await chat_env.db.fetchval(
-            "SELECT result FROM turn_steps WHERE name = 'check_stock'"
+            "SELECT result FROM turn_steps WHERE body ->> 'action' = 'get_product_details'"
         )
         assert json.loads(str(result))["error"]["code"] == "unknown_product"
 

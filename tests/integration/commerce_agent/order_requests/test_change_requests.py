@@ -23,7 +23,7 @@ BANDUNG = ("Kabupaten Bandung", "Kota Bandung")
 
 
 def request(**args):
-    return asks(("request_order_change", args))
+    return asks(("change_order", args))
 
 
 def quote(**args):
@@ -163,7 +163,7 @@ async def test_the_region_chosen_for_a_new_address_reaches_the_corrected_order(s
 async def test_another_customers_order_is_out_of_reach(shop_chat, staff):
     order = await paid(shop_chat, staff)
     env = shop_chat.chat_env
-    for call in ("request_order_change", "request_return"):
+    for call in ("change_order", "request_return"):
         item = {"product": "p1", "quantity": 1} | ({"reason": "other"} if "return" in call else {})
         shop_chat.model.script(asks((call, {"order": order.number, "items": [item]})), OK)
         await env.hears(f"ubah {order.number}", chat="6281200000077@c.us")

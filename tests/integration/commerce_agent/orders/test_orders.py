@@ -142,6 +142,7 @@ async def test_too_much_of_one_thing_reserves_nothing_of_any(
     assert await test_database.fetchval("SELECT status FROM orders") == "draft"
 
 
+@pytest.mark.quick
 async def test_a_hundred_buyers_for_ten_units_hold_exactly_ten(
     shop: OrderShop, test_database: TestDatabase
 ) -> None:

@@ -62,6 +62,7 @@ async def test_with_all_webhooks_lost_the_poller_finds_the_money(payment_env: Pa
     assert await payment_env.standing(order) == ("paid", 8, 0)
 
 
+@pytest.mark.quick
 async def test_paid_after_expiry_the_order_takes_its_units_anew(payment_env: PaymentEnv) -> None:
     order, payment = await payment_env.started()
     await payment_env.later(minutes=61)

@@ -9,7 +9,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from commerce_agent.application.ports.turns.store import JournalEntry
 from commerce_agent.application.services.turns.journal import step_after
 
-REQUEST = ToolRequest(id="1", name="check_stock", args={})
+REQUEST = ToolRequest(id="1", name="search_products", args={})
 ASKED = ModelResponseStep(text="", tool_calls=(REQUEST,))
 DONE = ToolResultStep(request=REQUEST, result="{}")
 

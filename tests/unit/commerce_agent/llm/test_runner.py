@@ -113,9 +113,9 @@ async def test_parallel_calls_are_carried_out_in_their_order() -> None:
     await shop.run(journal)
 
     done = [step for step in journal.steps if isinstance(step, ToolResultStep)]
-    assert [each.request.name for each in done] == [
+    assert [each.action for each in done] == [
         "search_products",
-        "check_stock",
+        "get_product_details",
         "get_customer_profile",
     ]
     assert '"stock":12' in done[1].result

@@ -27,7 +27,7 @@ REGISTRY = ToolRegistry(dict.fromkeys(NAMES, _nothing))
 def test_every_state_has_tools_and_a_way_to_a_person() -> None:
     assert set(TOOLS_BY_STATE) == set(ConversationState)
     assert all("hand_over_to_human" in names for names in TOOLS_BY_STATE.values())
-    assert all("stop_messages" in names for names in TOOLS_BY_STATE.values())
+    assert all("update_customer_profile" in names for names in TOOLS_BY_STATE.values())
 
 
 @pytest.mark.parametrize("state", list(ConversationState))

@@ -75,7 +75,7 @@ async def estimate(shop, **goods):
 
 
 async def add_six(shop):
-    await shop.say("pesan 6", asks(("add_to_order", SIX)), says("[[order]]"))
+    await shop.say("pesan 6", asks(("add_to_order", {"items": [SIX]})), says("[[order]]"))
 
 
 async def check_out(shop, **more):

@@ -65,17 +65,17 @@ async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop,
 
 
 @pytest.mark.parametrize(
-    ("tool", "payment", "code"),
+    ("action", "payment", "code"),
     [
-        ("cancel_order", "transfer", None),
-        ("cancel_order", "cod", None),
-        ("change_order", "cod", "order_not_changeable"),
+        ("cancel", "transfer", None),
+        ("cancel", "cod", None),
+        (None, "cod", "order_not_changeable"),
     ],
 )
 async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_it(
-    open_shop, monkeypatch, tool, payment, code
+    open_shop, monkeypatch, action, payment, code
 ):
-    model = a_sale(payment, asks((tool, {})), says("Sebentar ya, Kak."))
+    model = a_sale(payment, asks(("change_order", {"action": action})), says("Sebentar ya, Kak."))
     async with open_shop(model) as chat_env:
         await recap(chat_env)
         await ask(chat_env, "ya")
@@ -83,9 +83,9 @@ async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_i
         uow = partial(SqlUnitOfWork, chat_env.work.database)
         placed = await order(chat_env)
         owner, name = {
-            "cancel_order": (order_tools, "cancellation_consent"),
-            "change_order": (OrderChanges, "close_payment"),
-        }[tool]
+            "cancel": (order_tools, "cancellation_consent"),
+            None: (OrderChanges, "close_payment"),
+        }[action]
         step = getattr(owner, name)
         overtaken = []
 
@@ -99,7 +99,7 @@ async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_i
             return result
 
         monkeypatch.setattr(owner, name, step_and_be_overtaken)
-        await ask(chat_env, "batalkan pesanannya" if tool == "cancel_order" else "mau ubah pesanan")
+        await ask(chat_env, "batalkan pesanannya" if action == "cancel" else "mau ubah pesanan")
 
         assert overtaken == [name]
         assert [row[0] for row in await chat_env.db.fetch("SELECT status FROM orders")] == [

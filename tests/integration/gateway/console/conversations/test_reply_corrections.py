@@ -89,6 +89,34 @@ async def cafe(open_shop, test_database, monkeypatch):
         yield cafe
 
 
+@pytest.mark.parametrize("is_released", [False, True])
+async def test_the_trace_says_what_each_call_did(cafe, is_released):
+    calls = asks(
+        ("confirm_order", {}),
+        ("add_to_order", {"items": [{"product": "p9", "quantity": 1}]}),
+        ("ask_staff", {"question": "Bocor", "ticket": "Paket"}),
+        ("update_customer_profile", {"stop_messages": "marketing"}),
+    )
+    message = await cafe.turn("paketnya bocor", calls, "Maaf, Kak.")
+    if is_released:
+        await cafe.env.db.execute(
+            "UPDATE turn_steps SET body = body - ARRAY['action', 'outcome', 'error', 'details']"
+        )
+
+    why = await cafe.get(f"/conversations/{message}/why")
+    panel = await cafe.http.get(f"/console/inbox/{message}/why", headers=await cafe.member())
+
+    steps = [step for step in why["steps"] if step["kind"] == "tool"]
+    assert [(step["name"], step["action"], step["outcome"], step["error"]) for step in steps] == [
+        ("confirm_order", "confirm_order", "refused", "wrong_state"),
+        ("add_to_order", "add_to_order", "refused", "unknown_product"),
+        ("ask_staff", "create_ticket", "done", None),
+        ("update_customer_profile", "stop_messages", "done", None),
+    ]
+    for heading in ("Did not place", "Added nothing", "Opened a ticket", "Stopped messages"):
+        assert f"<h3>{heading}" in panel.text
+
+
 async def test_a_fallback_and_a_hand_over_after_failed_turns_show_their_refused_drafts(cafe):
     drafts = ("Parkir Rp7.000.", "Parkir Rp8.000.")
     fallback = await cafe.turn("parkir berapa?", *drafts)
