@@ -54,7 +54,7 @@ async def test_a_message_that_comes_while_tools_run_changes_what_was_begun(
     counter: Counter,
 ) -> None:
     await counter.say("2 croissant mentega", "eh 3 aja")
-    assert [args for name, args in counter.calls if name == "add_to_order"] == [
+    assert [args["items"][0] for name, args in counter.calls if name == "add_to_order"] == [
         {"product": "p32a", "quantity": 3}
     ]
 

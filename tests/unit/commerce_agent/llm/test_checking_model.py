@@ -137,14 +137,18 @@ async def with_block(context: AgentContext) -> ToolOutcome:
 
 async def test_without_a_verdict_only_the_owed_blocks_are_sent() -> None:
     answers = asks((PROFILE, {})), f"{HALAL} [[order]]"
-    shop = checked_shop(*answers, verdicts=["?", "?"], replaced={PROFILE: with_block})
+    shop = checked_shop(
+        *answers, verdicts=["?", "?"], replaced={"get_customer_profile": with_block}
+    )
     outcome = await shop.run(shop.journal("halal?"))
     assert isinstance(outcome, Draft)
     assert (outcome.text, len(outcome.blocks), outcome.fault) == ("", 1, "unchecked")
 
 
 async def test_a_reply_of_blocks_alone_is_not_checked() -> None:
-    shop = checked_shop(asks((PROFILE, {})), "[[order]] 🙏", replaced={PROFILE: with_block})
+    shop = checked_shop(
+        asks((PROFILE, {})), "[[order]] 🙏", replaced={"get_customer_profile": with_block}
+    )
     assert (await shop.run(shop.journal("keranjang?"))).fault is None
     assert shop.model.checks == []
 
@@ -188,7 +192,7 @@ def asking_shop(*verdicts, checker="test") -> tuple[AgentShop, list[Consent]]:
 
     answers = (asks((PROFILE, {})), "Baik, Kak.") * 2
     return checked_shop(
-        *answers, verdicts=verdicts, checker=checker, replaced={PROFILE: tool}
+        *answers, verdicts=verdicts, checker=checker, replaced={"get_customer_profile": tool}
     ), heard
 
 
@@ -245,7 +249,7 @@ async def test_the_prompt_shows_the_named_product_by_its_axes_and_what_tools_did
     aluna = facts["products"]["Gamis Aluna"]
     assert [len(each) for each in aluna["axes"].values()] == [5, 5]
     assert (aluna["sold_out"], aluna["price"]) == (["Sage / L"], "Rp25.000")
-    assert facts["done"] == ["search_products {'query':'gamis'}: ok"]
+    assert facts["done"] == ["search_products {'query':'gamis'}: done"]
     assert len(instructions.text + data.text) / 4 < 470
 
 
@@ -269,7 +273,9 @@ async def test_a_new_field_of_a_result_reaches_both_checks() -> None:
         return ToolOutcome(result=as_result({"loyalty": {"credit": "Rp7.300", "note": "Rp9.100"}}))
 
     true = "Saldo Kakak Rp7.300."
-    shop = checked_shop(asks((PROFILE, {})), "Saldo Rp9.100.", true, replaced={PROFILE: tool})
+    shop = checked_shop(
+        asks((PROFILE, {})), "Saldo Rp9.100.", true, replaced={"get_customer_profile": tool}
+    )
     assert (await shop.run(shop.journal("saldo?"))).text == true
     [[_, data]] = shop.model.checks
     assert '"credit":"Rp7.300"' in data.text

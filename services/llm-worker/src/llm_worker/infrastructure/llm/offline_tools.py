@@ -62,7 +62,7 @@ def _as_old_results(result: Result, earlier: Sequence[Result]) -> Iterator[Resul
     match args:
         case {"items": [{"product": _, "quantity": _}, *_]} if result.name == QUOTE:
             yield from _changed_lines(result, earlier)
-        case {"items": [{**line}]} if result.name == ADD and "options" not in line:
+        case {"items": [dict() as line]} if result.name == ADD and "options" not in line:
             yield Result(ADD, line, result.data)
         case {"repeat": "last"}:
             yield Result(CREATE, {"source": "last_order"}, result.data)

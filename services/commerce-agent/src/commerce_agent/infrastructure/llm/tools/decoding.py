@@ -15,7 +15,7 @@ from commerce_agent.application.ports.turns.tool_names import REPLY
 
 _NUMBER: Final = re.compile(r"-?[0-9]{1,18}(\.[0-9]{1,2})?")
 _BOOLEANS: Final = {"true": True, "false": False}
-_CONTAINERS: Final = {"array": list, "object": dict}
+_CONTAINERS: Final[Mapping[str, type]] = {"array": list, "object": dict}
 
 
 def decode_arguments(

@@ -342,13 +342,14 @@ def _is_attachment(row: Mapping[Any, Any]) -> bool:
 
 
 def _step(row: Mapping[Any, Any]) -> StepRow:
+    body = {"result": row["result"], **row["body"]}
     no_outcome: Mapping[str, Any] = {"action": None, "outcome": None, "error": None, "details": {}}
     return from_row(
         StepRow,
         row,
         body={name: value for name, value in row["body"].items() if name != "provider_data"},
         at=row["created_at"],
-        **(outcome_of(row["body"]) if row["kind"] == "tool" else no_outcome),
+        **(outcome_of(body) if row["kind"] == "tool" else no_outcome),
     )
 
 

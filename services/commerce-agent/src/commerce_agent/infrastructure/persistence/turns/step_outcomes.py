@@ -54,8 +54,8 @@ def outcome_of(body: Mapping[str, Any]) -> StepOutcome:
 
 
 def _derive(body: Mapping[str, Any]) -> StepOutcome:
-    request = body["request"]  # retention leaves only the query of an empty search
-    action = action_of(request.get("name", "search_products"), request["args"])
+    request = body.get("request", {})  # retention leaves only the query of an empty search
+    action = action_of(request.get("name", "search_products"), request.get("args", {}))
     data = _parse(body.get("result", ""))
     if "error" not in data:
         outcome = _outcome(action, data, body)
