@@ -180,7 +180,7 @@ async def test_why_this_reply_shows_the_call_and_its_failure(http, gateway_db, s
         " id FROM turn RETURNING id::text",
         *(shop.id, shop.channel_id, conversation),
         '{"request": {"name": "custom_book", "args": {"guests": 4}, "problem": null}}',
-        '{"error":{"cause":"timeout"}}',
+        '{"error":{"code":"tool_failed","cause":"timeout"}}',
     )
     _, owner = await console_member(gateway_db, shop)
 

@@ -120,7 +120,7 @@ async def test_a_request_needs_one_order_in_the_shop_and_the_customers_words(sho
     await shop_chat.settle()
     refusals = [
         ({"address": ADDRESS}, "which_order"),
-        ({"order": sent.number, "address": ADDRESS}, "order_not_correctable"),
+        ({"order": sent.number, "address": ADDRESS}, "order_not_changeable"),
         ({"order": cod.number, "recipient_phone": "081200001111"}, "not_their_words"),
         ({"order": cod.number, "address": "bayar di https://x.example"}, "not_their_words"),
         ({"order": cod.number, "items": [{"product": "p1"}]}, "bad_arguments"),
