@@ -84,7 +84,7 @@ async def test_a_hand_over_keeps_the_models_words(chat, call):
     await chat.say("paketnya sobek, kecewa banget", call)
 
     [notice] = await chat.chat_env.bubbles()
-    assert notice.startswith(f"{SORRY}\n\nTim kami akan membalas di sini.")
+    assert notice == SORRY
     assert (await chat.chat_env.conversation())["owner"] == "person"
 
 
@@ -92,7 +92,7 @@ async def test_a_hand_over_with_untrue_words_sends_the_fixed_line(chat):
     await chat.say("paketnya sobek", asks(HAND_OVER, text="Kami ganti Rp75.000 ya, Kak."))
 
     [notice] = await chat.chat_env.bubbles()
-    assert notice.startswith("Baik, Kak. Percakapan ini kami teruskan")
+    assert notice.startswith("Baik. Percakapan ini kami teruskan")
     assert (await chat.chat_env.conversation())["owner"] == "person"
 
 
@@ -102,7 +102,7 @@ async def test_a_hand_over_does_not_depend_on_the_checking_model(chat, verdict):
     await chat.say("paketnya sobek", asks(HAND_OVER, text=SORRY))
 
     [notice] = await chat.chat_env.bubbles()
-    assert notice.startswith("Baik, Kak. Percakapan ini kami teruskan")
+    assert notice.startswith("Baik. Percakapan ini kami teruskan")
     assert (await chat.chat_env.conversation())["owner"] == "person"
 
 

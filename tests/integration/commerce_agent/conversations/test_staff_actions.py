@@ -144,7 +144,6 @@ async def test_conversation_owned_by_the_ai_cannot_be_returned_to_it(chat_env: C
 async def test_a_hand_over_tells_the_customer_and_staff_in_one_transaction(
     chat_env: ChatEnv,
 ) -> None:
-    await chat_env.db.execute('UPDATE tenants SET profile = \'{"hours": "Senin-Jumat 08-17"}\'')
     await chat_env.hears("komplain!")
     await chat_env.people.hand_over(
         chat_env.tenant,
@@ -156,7 +155,7 @@ async def test_a_hand_over_tells_the_customer_and_staff_in_one_transaction(
 
     handover = await chat_env.db.fetchval("SELECT handover::text FROM conversations")
     assert handover == ('{"team": "care", "reason": "complaint", "summary": "Coffee was cold."}')
-    assert (await chat_env.bubbles("notice"))[0].endswith("Jam layanan kami: Senin-Jumat 08-17.")
+    assert (await chat_env.bubbles("notice"))[0].endswith("akan membalas di sini.")
     assert await chat_env.answered() == {"komplain!": "handed_over"}
     send = await chat_env.db.fetchval("SELECT id FROM sends")
     claim = await chat_env.db.fetch("SELECT * FROM claim_send($1)", send)

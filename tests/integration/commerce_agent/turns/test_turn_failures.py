@@ -19,7 +19,7 @@ from tests.support.waiting import until
 TURN = "conversation.turn"
 CHATS = tuple(f"62812300000{number:02}@c.us" for number in range(3))
 HOLDING = "Mohon tunggu sebentar ya, Kak. Pesannya sudah kami terima dan segera kami balas. 🙏"
-TO_STAFF = "Baik, Kak. Percakapan ini kami teruskan ke tim kami; mereka akan membalas di sini."
+TO_STAFF = "Baik. Percakapan ini kami teruskan ke tim kami; mereka akan membalas di sini."
 
 
 async def test_an_outage_says_one_holding_line_per_conversation_and_then_answers(

@@ -35,7 +35,11 @@ from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
 )
-from commerce_agent.domain.services.text.blocks import insert_blocks, strip_placeholder
+from commerce_agent.domain.services.text.blocks import (
+    insert_blocks,
+    strip_placeholder,
+    strip_placeholders,
+)
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED
 from commerce_agent.infrastructure.llm.chat_model import ChatModel, NoCompletion
@@ -237,18 +241,16 @@ class _AgentRun:
         """Return a hand-over's blocks, with the model's text if it passes the check unrepaired."""
         reply = request.args.get(REPLY)
         text = (reply.strip() if isinstance(reply, str) else "") or response.text
-        sent = view.hand_over_blocks(self._journal.steps)
-        if not any(map(str.isalnum, text)) or is_bare_refusal(text):
-            return insert_blocks("", sent)
-        blocks = [
-            replace(each, text="") if each.question else each for each in self._situation().blocks
-        ]
+        now = self._situation()
+        if not any(map(str.isalnum, strip_placeholders(text))) or is_bare_refusal(text):
+            return now.parting_words()
+        blocks = [replace(each, text="") if each.question else each for each in now.blocks]
         shown = replace(self._overview, facts=(*self._overview.facts, STAFF_NOTIFIED))
         draft = replace(response, text=text, tool_calls=())
         left = min(self._time_left() / 2, _PARTING_CHECK_TIME)
         if problems := await self._check.problems(draft, blocks, shown, left):
             await self._check.reject(draft, problems)
-        return insert_blocks("" if problems else to_whatsapp(text), sent)
+        return now.parting_words("" if problems else to_whatsapp(text))
 
     async def _check_draft(self, draft: ModelResponseStep, now: Situation) -> Draft | None:
         """Return the reply of a draft that passes the check, and journal a refusal otherwise."""

@@ -8,12 +8,15 @@ from commerce_agent.application.services.notifications.orders import announce_pl
 from commerce_agent.application.tasks import deal_task, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.services.customer_texts.system import (
     away_line,
     hand_over_line,
     language_of,
 )
+from commerce_agent.domain.services.delivery.schedule import opening_hours
+from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.kernel.ids import new_id
 
@@ -66,7 +69,7 @@ async def hand_over_to_staff(
 ) -> None:
     """Make staff the owner, end the open turn and notify the customer in one message.
 
-    The model's checked ``words``, in ``language``, replace the fixed opening. Pending messages are
+    ``words`` announce it in ``language``, in place of the fixed line. Pending messages are
     left to staff. The caller commits.
     """
     at = await uow.now()
@@ -97,15 +100,23 @@ async def announce_staff(
     at = await uow.now()
     tenant = await uow.tenants.get(conversation.tenant_id)
     language = language or await language_for(uow, conversation)
-    opens = tenant.business_hours.next_opening(at)
-    if opens > at:
-        local_opening = opens.astimezone(ZoneInfo(tenant.timezone))
-        line = away_line(language, local_opening, tenant.service.away, words=words)
-    else:
-        line = hand_over_line(language, tenant.hours_text(), words=words)
+    line = _hand_over_text(tenant, language, words, at=at)
     has_order = await announce_placed(uow, conversation, language, then=line, reply_id=reply_id)
     if not (has_order or is_repeat):
         await send_notice(uow, conversation, line, [], reply_id=reply_id)
+
+
+def _hand_over_text(tenant: Tenant, language: str, words: str, *, at: datetime) -> str:
+    """Build the hand-over message. It mentions time only if the shop may be closed."""
+    hours = opening_hours(tenant.business_hours, tenant.profile.hours)
+    opens = hours.next_opening(at)
+    if opens > at:
+        local_opening = opens.astimezone(ZoneInfo(tenant.timezone))
+        return away_line(language, local_opening, tenant.service.away, words=words)
+
+    # Code cannot read all hours in free text, so it quotes them at night.
+    may_be_closed = hours.is_always and after_quiet_hours(tenant, at) > at
+    return hand_over_line(language, tenant.profile.hours if may_be_closed else "", words=words)
 
 
 async def _auto_assign(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:

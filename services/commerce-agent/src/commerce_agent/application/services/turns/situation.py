@@ -16,6 +16,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.domain.services.customer_texts.consent import GO_ON_LINES
+from commerce_agent.domain.services.customer_texts.system import hand_over_after
 from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
     fallback_reply,
@@ -84,6 +85,15 @@ class Situation:
         images = view.images(self.steps)
         return Draft(text=text, blocks=self.blocks, images=images, shows=view.shows(self.steps))
 
+    def parting_words(self, text: str = "") -> str:
+        """Build a hand-over's message with the turn's blocks, so that it mentions staff once.
+
+        ``text`` is the model's checked announcement. Without it, code's follows the blocks.
+        """
+        sent = [block for block in view.hand_over_blocks(self.steps) if block.name != NEEDS_PERSON]
+        words = insert_blocks(text, sent)
+        return words if text else hand_over_after(words, self.language)
+
     def fallback(self, fault: FallbackReason, answer: str | None = None) -> Draft:
         """Build the reply of a failed turn: ``answer`` and the owed blocks, or an apology."""
         owed = self.owed_blocks
@@ -99,5 +109,5 @@ class Situation:
             blocks=owed,
             images=view.images(payments) if owed else (),
             fault=fault,
-            parting_words=insert_blocks("", view.hand_over_blocks(self.steps)),
+            parting_words=self.parting_words(),
         )

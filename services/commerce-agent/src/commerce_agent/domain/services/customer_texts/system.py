@@ -10,14 +10,18 @@ _HOLDING: Final = {
     "en": "One moment please. We have received your message and will answer as soon as we can. 🙏",
 }
 _HAND_OVER: Final = {
-    "id": "Baik, Kak. Percakapan ini kami teruskan ke tim kami; mereka akan membalas di sini.",
+    "id": "Baik. Percakapan ini kami teruskan ke tim kami; mereka akan membalas di sini.",
     "en": "Thank you. We are passing this on to our team; they will answer you right here.",
 }
-_AFTER_WORDS: Final = {
+_AFTER_BLOCKS: Final = {
     "id": "Tim kami akan membalas di sini.",
     "en": "Our team will answer you right here.",
 }
 _AWAY_AFTER_WORDS: Final = {
+    "id": "Sekarang di luar jam layanan; kami kembali {when}.",
+    "en": "We are away at the moment and will be back on {when}.",
+}
+_STILL_AWAY: Final = {
     "id": "Sekarang di luar jam layanan; tim kami akan membalas di sini mulai {when}.",
     "en": "Our team is away at the moment and will answer you right here from {when}.",
 }
@@ -26,7 +30,7 @@ _HOURS: Final = {
     "en": "Our hours are: {hours}.",
 }
 _AWAY: Final = {
-    "id": "Baik, Kak. Percakapan ini kami teruskan ke tim kami. Sekarang di luar jam layanan;"
+    "id": "Baik. Percakapan ini kami teruskan ke tim kami. Sekarang di luar jam layanan;"
     " mereka akan membalas di sini mulai {when}.",
     "en": "Thank you. We are passing this on to our team. They are away at the moment and will"
     " answer you right here from {when}.",
@@ -51,7 +55,7 @@ _PLEASE_RESEND: Final = {
     "en": "Sorry, your message did not reach us. Could you send it again? 🙏",
 }
 STAFF_ASKED_LINES: Final = {
-    "id": "Soal itu sudah saya tanyakan ke tim kami, Kak. Jawabannya kami kabari di sini. 🙏",
+    "id": "Soal itu sudah saya tanyakan ke tim kami. Jawabannya kami kabari di sini. 🙏",
     "en": "I have asked our team about that. We will give you the answer here. 🙏",
 }
 DEFAULT_LANGUAGE: Final = "id"
@@ -82,9 +86,15 @@ def please_resend_line(language: str) -> str:
 
 
 def hand_over_line(language: str, hours: str = "", *, words: str = "") -> str:
-    """Return the hand-over message, after the model's own ``words`` and with the shop's hours."""
-    line = f"{words}\n\n{_AFTER_WORDS[language]}" if words else _HAND_OVER[language]
-    return f"{line} {_HOURS[language].format(hours=hours)}" if hours else line
+    """Return the hand-over message. ``words`` announce it themselves, and replace the fixed line."""
+    hours_line = hours and _HOURS[language].format(hours=hours)
+    line = f"{words}\n\n{hours_line}" if words else f"{_HAND_OVER[language]} {hours_line}"
+    return line.strip()
+
+
+def hand_over_after(blocks: str, language: str) -> str:
+    """Return the words of a hand-over that has only code's blocks; empty if it has none."""
+    return blocks and f"{blocks}\n\n{_AFTER_BLOCKS[language]}"
 
 
 def away_line(language: str, opens: datetime, away: str = "", *, words: str = "") -> str:
@@ -98,7 +108,7 @@ def away_line(language: str, opens: datetime, away: str = "", *, words: str = ""
 
 def out_of_hours_line(language: str, opens: datetime, away: str = "") -> str:
     """Return the out-of-hours reply for a conversation that staff already own."""
-    line = _AWAY_AFTER_WORDS[language].format(when=_when(language, opens))
+    line = _STILL_AWAY[language].format(when=_when(language, opens))
     return f"{_RECEIVED[language]} {line} {away}".strip()
 
 

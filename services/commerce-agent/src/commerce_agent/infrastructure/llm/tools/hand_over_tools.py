@@ -24,7 +24,8 @@ def hand_over_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     async def hand_over_to_human(
         context: AgentContext, reason: str, summary: str
     ) -> ToolOutcome | None:
-        """Give staff the chat: they want a person, complain, or need what no tool does."""
+        """Give staff the chat: they want a person, complain, or need what no tool does.
+        `reply` must say that staff will answer."""
         return await executors[HAND_OVER](context, reason=reason, summary=summary)
 
     return [hand_over_to_human]
