@@ -21,7 +21,11 @@ from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.services.llm_selector import NoModelFits, estimated_tokens
 from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
-from llm_worker.infrastructure.llm.response_validator import InvalidResponse
+from llm_worker.infrastructure.llm.response_validator import (
+    AnswerTooLarge,
+    AnswerTruncated,
+    InvalidResponse,
+)
 from shared.kernel.errors import DomainError
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
@@ -71,6 +75,8 @@ class ChatModel:
         attempts: list[Attempt] = []
         try:
             reply = await _with_retry(partial(self._call, overview, tools, attempts), attempts)
+        except (AnswerTooLarge, AnswerTruncated) as error:
+            raise await self._record_empty_completion(FallbackReason.CAPS, attempts) from error
         except InvalidResponse as error:  # the caller has tried twice
             raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts) from error
         except ModelRefused as error:

@@ -152,6 +152,7 @@ class _AgentRun:
         self._journal = journal
         self._monotonic = monotonic
         self._started_at = monotonic()
+        self._is_too_long = False
         self._language = _language(turn, journal)
         self._model = ChatModel(turn, journal, llm, caller, media, self._language, self._time_left)
         checker = CheckingModel(turn, journal, llm, caller)
@@ -187,7 +188,8 @@ class _AgentRun:
         try:
             step = await self._model.complete(self._overview.result, self._calls.schemas)
         except NoCompletion as error:
-            return self._situation().fallback(error.fault)
+            self._is_too_long = error.fault is FallbackReason.CAPS
+            return None if self._is_too_long else self._situation().fallback(error.fault)
         left = max(MAX_TOOL_CALLS - view.tool_calls(self._journal.steps), 1)
         await self._journal.record_response(replace(step, tool_calls=step.tool_calls[:left]))
         return None
@@ -218,11 +220,14 @@ class _AgentRun:
             turn=self._turn,
             steps=tuple(self._journal.steps),
             language=self._language,
+            is_too_long=self._is_too_long,
             has_checking_model=self._is_checked,
         )
 
     async def _run_tool(self, response: ModelResponseStep, call: int, request: ToolRequest) -> None:
-        if view.tool_calls(self._journal.steps) >= MAX_TOOL_CALLS:
+        # Code's own calls and a hand-over still run, or staff could not be told of the limit.
+        is_limited = bool(response.config_name) and request.name != HAND_OVER
+        if is_limited and view.tool_calls(self._journal.steps) >= MAX_TOOL_CALLS:
             # still needs a result: a turn with pending calls cannot take a new message
             await self._calls.refuse(call, request)
             return

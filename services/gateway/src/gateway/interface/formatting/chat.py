@@ -41,7 +41,7 @@ _PLATFORM_REASONS: Final = {
     "llm_budget_spent": N_("the AI's budget for today is spent"),
     "invalid_draft": N_("no draft passed the check"),
     "unchecked": N_("the checking model gave no verdict"),
-    "caps": N_("the request was too long for one reply"),
+    "caps": N_("the AI reached its limit for one reply"),
     "no_answer": N_("the model wrote nothing usable"),
     "refused": N_("the model refused to answer"),
 }

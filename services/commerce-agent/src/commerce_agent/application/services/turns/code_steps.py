@@ -133,6 +133,11 @@ _NOT_CHECKED: Final = {
     "id": "Model pemeriksa tidak memberi hasil, jadi balasan AI tidak dikirim",
     "en": "The checking model gave no verdict, so the AI's reply was not sent",
 }
+_AT_LIMIT: Final = {
+    "id": "AI mencapai batas untuk satu balasan",
+    "en": "The AI reached its limit for one reply",
+}
+_NO_ANSWER_REASONS: Final = {FallbackReason.UNCHECKED: _NOT_CHECKED, FallbackReason.CAPS: _AT_LIMIT}
 
 
 def customer_text(steps: Sequence[JournalStep], separator: str = "\n") -> str:
@@ -144,16 +149,16 @@ def has_topic(steps: Sequence[JournalStep]) -> bool:
     return bool(topic_of(customer_text(steps)))
 
 
-def ask_staff_step(steps: Sequence[JournalStep]) -> ModelResponseStep:
+def ask_staff_step(steps: Sequence[JournalStep], call_id: str = UNANSWERED) -> ModelResponseStep:
     """Build the step that gives staff the customer's words as a question."""
-    return _call(UNANSWERED, ASK_STAFF, question=customer_text(steps)[-limits.KNOWLEDGE_TITLE :])
+    return _call(call_id, ASK_STAFF, question=customer_text(steps)[-limits.KNOWLEDGE_TITLE :])
 
 
 def no_answer_step(
     turn: Turn, steps: Sequence[JournalStep], fault: FallbackReason
 ) -> ModelResponseStep:
     """Build the hand-over of a turn that has nothing to send."""
-    reasons = _NOT_CHECKED if fault is FallbackReason.UNCHECKED else _NO_SAFE_ANSWER
+    reasons = _NO_ANSWER_REASONS.get(fault, _NO_SAFE_ANSWER)
     return hand_over_step(steps, reasons.get(turn.shop.language, reasons["id"]))
 
 

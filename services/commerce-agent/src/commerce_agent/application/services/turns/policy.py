@@ -182,10 +182,24 @@ def _answer_tap(now: Situation) -> Action | None:
     return Draft(text=reply_to_tap(tapped, asked.question if asked else None, now.language))
 
 
-def _fall_back_at_limit(now: Situation) -> Action | None:
+def _stop_at_size_limit(now: Situation) -> Action | None:
+    return _tell_staff_of_limit(now) if now.is_too_long else None
+
+
+def _stop_at_call_limit(now: Situation) -> Action | None:
     has_model_calls = view.model_calls(now.steps) < MAX_MODEL_CALLS
     has_tool_calls = view.tool_calls(now.steps) <= MAX_TOOL_CALLS
-    return None if has_model_calls and has_tool_calls else now.fallback(FallbackReason.CAPS)
+    return None if has_model_calls and has_tool_calls else _tell_staff_of_limit(now)
+
+
+def _tell_staff_of_limit(now: Situation) -> Action:
+    """Give staff the customer's words, and send what is ready. Hand over if that cannot be done."""
+    question = code_steps.ask_staff_step(now.steps, "limit")
+    if question not in now.steps and (now.owed_blocks or code_steps.has_topic(now.steps)):
+        return question
+    if _has_asked_staff(now):
+        return now.fallback(FallbackReason.CAPS)
+    return _give_up(now, FallbackReason.CAPS)
 
 
 def _has_asked_staff(now: Situation) -> bool:
@@ -212,6 +226,7 @@ POLICY: Final[tuple[Callable[[Situation], Action | None], ...]] = (
     _hand_over_on_request,
     _hand_over_missing_order,
     _run_pending_call,
+    _stop_at_size_limit,
     # what a message needs before anything is written
     _search_for_safety_question,
     _take_cart,
@@ -232,6 +247,6 @@ POLICY: Final[tuple[Callable[[Situation], Action | None], ...]] = (
     _leave_safety_question_to_staff,
     _send_blocks_alone,
     _answer_tap,
-    _fall_back_at_limit,
+    _stop_at_call_limit,
 )
 """If no rule applies, the model is called."""

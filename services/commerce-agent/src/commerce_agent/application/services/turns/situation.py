@@ -33,6 +33,8 @@ class Situation:
     steps: Sequence[JournalStep]
     language: str
     has_checking_model: bool
+    is_too_long: bool = False
+    """The prompt or the completion has exceeded the model's size limit in this run."""
 
     @cached_property
     def last(self) -> view.Exchange | None:

@@ -12,7 +12,7 @@ class FallbackReason(StrEnum):
     UNCHECKED = "unchecked"
     """The checking model gave no verdict on the draft."""
     CAPS = "caps"
-    """The turn used up its model or tool calls."""
+    """The turn used up its model or tool calls, or a text was too long for the model."""
     NO_ANSWER = "no_answer"
     """The model returned nothing usable."""
     REFUSED = "refused"
@@ -34,12 +34,12 @@ _TEMPLATES: Final = {
     },
     FallbackReason.CAPS: {
         "id": (
-            "Maaf, Kak, permintaannya agak panjang untuk saya jawab sekaligus. Boleh dikirim satu "
-            "per satu? Atau balas *minta staf* supaya dibantu langsung oleh tim kami. 🙏"
+            "Maaf, Kak, permintaannya belum berhasil saya selesaikan. "
+            "Balas *minta staf* supaya dibantu langsung oleh tim kami. 🙏"
         ),
         "en": (
-            "Sorry, that is a little too much for me at once. Could you ask one thing at a time? "
-            "Or reply *talk to staff* and our team will help you. 🙏"
+            "Sorry, I was not able to finish that request. "
+            "Reply *talk to staff* and our team will help you. 🙏"
         ),
     },
     FallbackReason.NO_ANSWER: {
