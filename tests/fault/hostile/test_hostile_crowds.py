@@ -6,7 +6,6 @@ import time
 
 import pytest
 
-from commerce_agent.domain.services.turn_rules import MAX_REPLIES_PER_WINDOW
 from tests.support.fakes.waha_webhooks import (
     CUSTOMER,
     ENGINES,
@@ -36,7 +35,7 @@ async def test_61_a_hundred_messages_in_a_second_from_one_number(
     )
     assert [row["body"] for row in messages] == [f"pesan {n}" for n in range(100)]
     assert {row["answered_how"] for row in messages} <= {"ai", "handed_over"}
-    assert len(platform.path.said(number)) <= MAX_REPLIES_PER_WINDOW + 1
+    assert len(platform.path.said(number)) <= 13
 
 
 async def _crowd(platform: AttackedPlatform, people: int) -> None:
@@ -81,7 +80,7 @@ async def test_63_a_bot_that_answers_every_answer_is_left_to_a_person(
     hooks = platform.tenant.hooks
     await platform.deliver(hooks.message("halo", chat=number))
     await platform.settle()
-    for _ in range(MAX_REPLIES_PER_WINDOW + 5):
+    for _ in range(10):
         last = platform.path.said(number)[-1]
         assert last is not None
         await platform.deliver(hooks.message(last, chat=number))
@@ -97,7 +96,7 @@ async def test_63_a_bot_that_answers_every_answer_is_left_to_a_person(
         "SELECT DISTINCT reply_id FROM sends WHERE tenant_id = $1 AND kind = 'ai'",
         platform.tenant.id,
     )
-    assert len(replies) == MAX_REPLIES_PER_WINDOW
+    assert len(replies) == 6
 
 
 @pytest.mark.parametrize("engine", ENGINES)

@@ -208,16 +208,6 @@ async def test_hand_over_by_tool_happens_once_also_when_it_is_repeated(chat_env:
     assert await chat_env.count("domain_events", "name = 'conversation.handed_over'") == 1
 
 
-async def test_the_thirteenth_ai_reply_in_ten_minutes_is_a_hand_over(chat_env: ChatEnv) -> None:
-    for number in range(13):
-        await chat_env.hears(f"robot {number}")
-        await chat_env.drain()
-
-    assert len(await chat_env.bubbles("ai")) == 12
-    assert await chat_env.bubbles("notice") == [TO_STAFF]
-    assert await _handed_over_because(chat_env) == "too_many_replies"
-
-
 async def test_a_customer_who_used_up_the_hours_turns_is_handed_over(
     test_database: TestDatabase,
 ) -> None:

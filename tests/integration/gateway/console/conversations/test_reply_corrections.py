@@ -166,11 +166,10 @@ async def test_each_hand_over_says_why(cafe, question, responses, explanations):
     assert [text[: len(start)] for text, start in shown] == explanations
 
 
-async def test_a_hand_over_without_a_turn_says_why(cafe, monkeypatch):
-    monkeypatch.setattr(
-        "commerce_agent.application.services.turns.limits.MAX_REPLIES_PER_WINDOW", 0
-    )
-    message = await cafe.turn("halo")
+async def test_a_hand_over_without_a_turn_says_why(cafe):
+    for _ in range(5):
+        await cafe.turn("Pesan Anda sudah kami terima", "Baik.")
+    message = await cafe.turn("Pesan Anda sudah kami terima")
 
     assert (await cafe.get(f"/conversations/{message}/why"))["steps"] == []
     panel = await cafe.http.get(f"/console/inbox/{message}/why", headers=await cafe.member())

@@ -13,9 +13,8 @@ FAILED_TURNS_BEFORE_HAND_OVER: Final = 3
 MAX_MESSAGE_AGE: Final = timedelta(hours=2)
 """Older messages are left to staff, because a late automatic reply would be confusing."""
 
-MAX_REPLIES_PER_WINDOW: Final = 12
-REPLY_LIMIT_WINDOW: Final = timedelta(minutes=10)
-"""More replies than the limit within this window suggest a loop with another bot."""
+LOOP_WINDOW: Final = timedelta(hours=3)
+"""Only repetition within this time counts as a loop with another machine."""
 
 MAX_STORE_WAIT: Final = timedelta(seconds=45)
 """The longest wait for a message that is not stored yet, so that it cannot silence a chat."""

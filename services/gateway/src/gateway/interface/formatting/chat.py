@@ -33,7 +33,7 @@ _HAND_OVER_REASONS: Final = {
 _PLATFORM_REASONS: Final = {
     "failed_turns": N_("the AI found no good answer"),
     "too_old": N_("the customer has waited more than two hours"),
-    "too_many_replies": N_("very many messages in a few minutes, perhaps from a bot"),
+    "too_many_replies": N_("many repeated messages, perhaps from a bot"),
     "too_many_turns": N_("this customer has used up their AI answers for the hour"),
     "restored": N_(
         "a backup was restored, so this customer's orders may be missing or out of date"

@@ -5,7 +5,7 @@ Losing a cached history is harmless.
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Protocol
 
@@ -89,6 +89,15 @@ class TurnStore(Protocol):
         """Find the result of an effect that was already committed at this position."""
         ...
 
+    async def has_new_facts(
+        self, conversation_id: ConversationId, *, since: datetime, within: timedelta
+    ) -> bool:
+        """Check whether a tool has shown products, passages or an order's state for the first time.
+
+        It compares the results after ``since`` with those ``within`` the time before it.
+        """
+        ...
+
     async def count_discard(self, turn_id: TurnId) -> None: ...
 
     async def end(
@@ -140,7 +149,7 @@ class TurnSnapshot:
     questions: tuple[SentQuestion, ...] = ()
     """The questions of the latest replies, oldest first."""
     recent_replies: int
-    """The number of AI replies committed within the rate limit's window."""
+    """The number of AI replies committed within `LOOP_WINDOW`."""
     recent_turns: int
     """The number of this customer's turns in the last hour, across all channels."""
     is_over_budget: bool

@@ -99,7 +99,7 @@ async def read_turn(
     """
     journal = await _journal_new_messages(uow, scene, lease=lease, rejected=rejected)
     visible = _visible(journal.entries, scene.waiting)
-    remembered = _history(scene, cached)
+    remembered = current_history(scene, cached)
     messages = [entry.body for entry in visible if isinstance(entry.body, CustomerMessageStep)]
     return TurnContext(
         turn_id=journal.turn_id,
@@ -238,7 +238,8 @@ def _visible(entries: list[JournalEntry], waiting: Sequence[PendingMessage]) -> 
     ]
 
 
-def _history(snapshot: TurnSnapshot, cached: CachedHistory | None) -> CachedHistory:
+def current_history(snapshot: TurnSnapshot, cached: CachedHistory | None) -> CachedHistory:
+    """Return the snapshot's history, or the cached one if that is still valid."""
     if snapshot.history is None:
         assert cached is not None
         return cached

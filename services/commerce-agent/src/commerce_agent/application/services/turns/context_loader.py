@@ -18,10 +18,12 @@ from commerce_agent.application.services.turns.bursts import has_unstored_messag
 from commerce_agent.application.services.turns.context import (
     MAX_HISTORY_MESSAGES,
     TurnContext,
+    current_history,
     read_turn,
 )
 from commerce_agent.application.services.turns.journal import lock_and_check_lease
 from commerce_agent.application.services.turns.limits import TurnLimits
+from commerce_agent.application.services.turns.loops import hand_over_for_loop
 from commerce_agent.application.services.turns.restore_review import hand_over_after_restore
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
@@ -117,7 +119,7 @@ class TurnContextLoader:
             snapshot = await uow.turn_snapshots.read(
                 conversation, known_stamp=stamp, history=MAX_HISTORY_MESSAGES
             )
-        if snapshot is None or not await self._should_answer(uow, conversation, snapshot):
+        if snapshot is None or not await self._should_answer(uow, conversation, snapshot, cached):
             await self.close(uow, lease)
             return None
         if snapshot.has_stale_state:  # such as after a hand-over, or a basket that staff filled
@@ -136,7 +138,11 @@ class TurnContextLoader:
         return context
 
     async def _should_answer(
-        self, uow: UnitOfWork, conversation: Conversation, snapshot: TurnSnapshot
+        self,
+        uow: UnitOfWork,
+        conversation: Conversation,
+        snapshot: TurnSnapshot,
+        cached: CachedHistory | None,
     ) -> bool:
         """Check whether the AI should answer now; otherwise end, postpone or hand over the turn."""
         if not snapshot.waiting:
@@ -160,7 +166,9 @@ class TurnContextLoader:
             or await uow.turn_snapshots.accepts_audio(snapshot.tenant.llm_config_name)
         ):
             raise Postpone(_RECHECK_DELAY)
+        history = current_history(snapshot, cached).history
         handover = self.limits.hand_over_reason(conversation, snapshot)
+        handover = handover or await hand_over_for_loop(uow, conversation, snapshot, history)
         handover = handover or await hand_over_after_restore(uow, conversation, snapshot)
         if handover is not None:
             await hand_over_to_staff(uow, conversation, handover)

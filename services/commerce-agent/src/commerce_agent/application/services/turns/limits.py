@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from commerce_agent.application.ports.turns.store import TurnSnapshot
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
-from commerce_agent.domain.services.turn_rules import MAX_MESSAGE_AGE, MAX_REPLIES_PER_WINDOW
+from commerce_agent.domain.services.turn_rules import MAX_MESSAGE_AGE
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -23,11 +23,6 @@ class TurnLimits:
             return HandOver(
                 reason=conversation.trouble or "too_old",
                 summary="The customer has been waiting for more than two hours.",
-            )
-        if scene.recent_replies >= MAX_REPLIES_PER_WINDOW:
-            return HandOver(
-                reason="too_many_replies",
-                summary="Many replies in a few minutes: perhaps a machine is writing.",
             )
         if scene.open_turn is not None:  # a turn in progress may finish
             return None

@@ -1,6 +1,7 @@
 """SQL storage for turns and their journals."""
 
 from collections.abc import Sequence
+from datetime import datetime, timedelta
 from typing import Any, Final
 
 from sqlalchemy import BigInteger, Text, func, insert, select, update
@@ -186,6 +187,20 @@ class SqlTurnStore(TenantStore):
         row = found.one_or_none()
         step_done = None if row is None else from_json(row.kind, row.body)
         return step_done if isinstance(step_done, ToolResultStep) else None
+
+    async def has_new_facts(
+        self, conversation_id: ConversationId, *, since: datetime, within: timedelta
+    ) -> bool:
+        known = turn_steps.c.body["known"]
+        new_facts = (
+            select(func.count())
+            .select_from(turns.join(turn_steps))
+            .where(turns.c.tenant_id == self._tenant_id, turns.c.conversation_id == conversation_id)
+            .where(turns.c.started_at > since - within, known.astext != "{}")
+            .group_by(known)
+            .having(func.min(turns.c.started_at) >= since)
+        )
+        return bool(await self._connection.scalar(select(new_facts.exists())))
 
     async def count_discard(self, turn_id: TurnId) -> None:
         await self._connection.execute(

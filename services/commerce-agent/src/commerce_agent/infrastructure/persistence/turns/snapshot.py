@@ -16,7 +16,7 @@ from commerce_agent.application.ports.turns.store import OpenTurn, TurnSnapshot
 from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
 from commerce_agent.domain.services.broadcasts.texts import broadcast_note
 from commerce_agent.domain.services.text.message_text import as_typed, image_of_message, quote_line
-from commerce_agent.domain.services.turn_rules import REPLY_LIMIT_WINDOW
+from commerce_agent.domain.services.turn_rules import LOOP_WINDOW
 from commerce_agent.domain.value_objects.catalogue.shown import shown_products
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import MessageId, TurnId
@@ -166,7 +166,7 @@ class SqlTurnSnapshotReader(TenantStore):
             "conversation": conversation.id,
             "known": known_stamp,
             "limit": history,
-            "replies_within": REPLY_LIMIT_WINDOW,
+            "replies_within": LOOP_WINDOW,
             "turns_within": _TURNS_WITHIN,
         }
         found = await _SNAPSHOT.fetch(self._connection, values)
