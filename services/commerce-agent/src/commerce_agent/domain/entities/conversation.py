@@ -82,6 +82,7 @@ class Conversation(Aggregate):
     """Counter of customer messages. A draft made before the latest one is discarded."""
     out_seq: int = 0
     first_unanswered_at: datetime | None = None
+    """Since when the AI owes a reply. It is in the future while quiet hours hold that back."""
     state: ConversationState = ConversationState.GREETING
     failed_turns: int = 0
     incident_since: datetime | None = None
@@ -115,7 +116,7 @@ class Conversation(Aggregate):
         """Register a customer message that needs a reply and return its sequence number."""
         self.inbound_seq += 1
         self.unread += 1
-        self.first_unanswered_at = self.first_unanswered_at or now
+        self.first_unanswered_at = _earliest(self.first_unanswered_at, now)
         self.waiting_since = self.waiting_since or now
         self.move(ConversationStatus.OPEN, actor=CUSTOMER, at=now)
         self.record_activity(sent_at)
@@ -418,7 +419,7 @@ class Conversation(Aggregate):
         self.promised_at = next_asked_at
 
     def count_unanswered_from(self, oldest_waiting: datetime | None) -> None:
-        """Count the wait for a reply from the oldest message that a model outage left open."""
+        """Count the wait from a message that an outage left open, or from the end of quiet hours."""
         self.first_unanswered_at = oldest_waiting
 
     def continue_incident(self, since: datetime | None) -> None:

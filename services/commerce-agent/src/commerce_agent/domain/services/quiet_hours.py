@@ -6,6 +6,8 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.entities.tenant import Tenant
 
+AWAKE_FOR: Final = timedelta(hours=1)
+"""For this long after their last message, a customer is answered in quiet hours too."""
 _GRACE: Final = timedelta(minutes=5)
 """Lets a message that was queued just before quiet hours wait for its turn."""
 

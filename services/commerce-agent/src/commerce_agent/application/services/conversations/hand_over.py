@@ -1,6 +1,7 @@
 """Hand-over of a conversation to staff, and its return to the AI, shared by all triggers."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
+from typing import Final
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
@@ -16,9 +17,12 @@ from commerce_agent.domain.services.customer_texts.system import (
     language_of,
 )
 from commerce_agent.domain.services.delivery.schedule import opening_hours
-from commerce_agent.domain.services.quiet_hours import after_quiet_hours
+from commerce_agent.domain.services.quiet_hours import AWAKE_FOR, after_quiet_hours
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.kernel.ids import new_id
+
+_TIME_TO_REPLY: Final = timedelta(minutes=15)
+"""The part of a channel's service window that must be left after quiet hours."""
 
 
 async def return_conversation(
@@ -26,7 +30,8 @@ async def return_conversation(
 ) -> None:
     """Return a conversation to the AI, with a note on the period that staff handled.
 
-    Pending messages get a turn at once, and a basket that staff have priced gets its recap.
+    Pending messages get a turn, and a basket that staff have priced gets its recap. If no person
+    caused the return, old messages wait until quiet hours end.
 
     Raises:
         NotOwnedByPerson: the AI has it already.
@@ -35,10 +40,33 @@ async def return_conversation(
     note = _return_note(conversation, actor=actor, at=at, zone=ZoneInfo(tenant.timezone))
     conversation.return_to_ai(actor=actor, at=at, note=note)
     if await uow.messages.first_waiting_since(conversation.id) is not None:
-        await uow.tx.enqueue(turn_task(conversation.id))
+        morning = await _morning_for(uow, conversation, tenant, at) if actor == PLATFORM else None
+        if morning is not None:
+            conversation.count_unanswered_from(morning)
+        await uow.tx.enqueue(turn_task(conversation.id, available_at=morning))
     basket = await uow.orders.find_draft(conversation.customer_id)
     if basket is not None and (basket.waiting_deal or basket.recap_due_since):
         await uow.tx.enqueue(deal_task(basket.id))
+
+
+async def _morning_for(
+    uow: UnitOfWork, conversation: Conversation, tenant: Tenant, at: datetime
+) -> datetime | None:
+    """Return the end of quiet hours, if the pending messages should wait for it."""
+    morning = after_quiet_hours(tenant, at)
+    if morning == at:
+        return None
+    if await uow.messages.last_customer_message_at(conversation.id, within=AWAKE_FOR):
+        return None
+
+    channel = await uow.channels.get(conversation.channel_id)
+    window = channel.capabilities.service_window
+    if window is None:
+        return morning
+    # A reply at night is better than one that WhatsApp refuses in the morning.
+    max_age = window - (morning - at) - _TIME_TO_REPLY
+    written_at = await uow.messages.last_customer_message_at(conversation.id, within=max_age)
+    return morning if written_at else None
 
 
 async def schedule_return_to_ai(

@@ -25,7 +25,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
     recap_text,
 )
 from commerce_agent.domain.services.orders.changes import is_copy
-from commerce_agent.domain.services.quiet_hours import after_quiet_hours
+from commerce_agent.domain.services.quiet_hours import AWAKE_FOR, after_quiet_hours
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
 from commerce_agent.domain.value_objects.questions import Question
@@ -39,8 +39,6 @@ _MAX_RECAP_DELAY: Final = timedelta(hours=24)
 """A recap that could not be sent for this long would be out of place."""
 _MIN_RETRY_DELAY: Final = timedelta(seconds=2)
 _MAX_RETRY_DELAY: Final = timedelta(minutes=1)
-_AWAKE_FOR: Final = timedelta(hours=1)
-"""For this long after their last message, a customer is answered in quiet hours too."""
 
 _Send: TypeAlias = Callable[[UnitOfWork, Conversation, Order], Awaitable[None]]
 
@@ -116,7 +114,7 @@ async def _is_recap_due(uow: UnitOfWork, conversation: Conversation, basket: Ord
     if conversation.first_unanswered_at or tenant.ai_paused_at:  # a turn may send it itself
         raise Postpone(_retry_delay(since, now))
     morning = after_quiet_hours(tenant, now)
-    written_at = await uow.messages.last_customer_message_at(conversation.id, within=_AWAKE_FOR)
+    written_at = await uow.messages.last_customer_message_at(conversation.id, within=AWAKE_FOR)
     if morning > now and written_at is None:
         raise Postpone(morning - now)
     return True
