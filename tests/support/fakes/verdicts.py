@@ -9,7 +9,8 @@ T = TypeVar("T")
 NOTHING_UNSUPPORTED = '{"unsupported": []}'
 UNSURE = '{"consent": "unsure"}'
 SAFETY_UNSURE = '{"safety": "unsure"}'
-_DEFAULTS = (NOTHING_UNSUPPORTED, UNSURE, SAFETY_UNSURE)
+SILENCE_UNSURE = '{"silence": "unsure"}'
+_DEFAULTS = (NOTHING_UNSUPPORTED, UNSURE, SAFETY_UNSURE, SILENCE_UNSURE)
 
 
 def judged(*verdicts: str) -> str:

@@ -49,6 +49,8 @@ AskCancellation: TypeAlias = Callable[[str, str, str], Awaitable[Consent]]
 """Takes an order's text, the shop's last reply and the customer's unanswered words."""
 AskSafety: TypeAlias = Callable[[str, str], Awaitable[Consent]]
 """Takes the customer's earlier messages and the unanswered ones."""
+AskSilence: TypeAlias = Callable[[], Awaitable[Consent]]
+"""Asks whether the unanswered messages can do without a reply."""
 
 
 async def always_unsure(*texts: str) -> Consent:
@@ -110,7 +112,10 @@ class AgentContext:
     """Calls a model and writes to the journal, so it must not run inside a transaction."""
     ask_cancellation: AskCancellation = always_unsure
     ask_safety: AskSafety = always_unsure
-    """Like `ask_consent`, these two must not run inside a transaction."""
+    ask_silence: AskSilence = always_unsure
+    """Like `ask_consent`, these must not run inside a transaction."""
+    requested_tools: frozenset[str] = frozenset()
+    """The tools that this turn has called, or is about to call."""
     is_foreign: bool = False
     """True if the customer writes in another language than the shop."""
     has_checking_model: bool = False

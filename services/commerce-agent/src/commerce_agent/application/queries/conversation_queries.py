@@ -174,6 +174,8 @@ class MessageRow:
     """The reason for a failed send, written for staff."""
     has_trace: bool = False
     """True for an AI reply and for the message that announces a hand-over."""
+    silence_reason: str | None = None
+    """Why the AI sent no reply to this message. Empty once the turn's journal is removed."""
 
     @property
     def description(self) -> str:

@@ -39,6 +39,7 @@ from commerce_agent.application.services.orders.order_service import OrderServic
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.application.services.turns.silence import stay_silent
 from commerce_agent.domain.services.delivery.couriers import NoShippingRate
 from commerce_agent.domain.value_objects.custom_tool import CustomToolNotFound
 from llm_worker.application.ports.llm_settings import (
@@ -162,6 +163,7 @@ class ChatbotOrchestrator:
             "update_customer_profile": self._customers.update_customer_profile,
             "stop_messages": self._customers.stop_messages,
             "hand_over_to_human": self._hand_over.hand_over_to_human,
+            "stay_silent": stay_silent,
         }
 
 

@@ -339,6 +339,11 @@ class Conversation(Aggregate):
         self.trouble = cause
         return is_new_incident
 
+    def end_incident(self) -> None:
+        """Record that a model answers again."""
+        self.incident_since = None
+        self.trouble = None
+
     def fail(self) -> int:
         """Count a failed turn and return the number of consecutive failures."""
         self.failed_turns += 1
@@ -360,8 +365,7 @@ class Conversation(Aggregate):
         """
         if real:
             self.failed_turns = 0
-        self.incident_since = None
-        self.trouble = None
+        self.end_incident()
         self._record(
             ConversationReplied(
                 **self._event_fields(at),

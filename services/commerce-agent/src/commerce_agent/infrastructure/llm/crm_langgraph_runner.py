@@ -21,9 +21,9 @@ from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     Block,
     Draft,
-    HandedOver,
     Journal,
     ModelResponseStep,
+    Silence,
     ToolRequest,
     Turn,
 )
@@ -93,7 +93,7 @@ class CRMLangGraphRunner:
         await run.read_overview()
         state = await self._graph.ainvoke({"run": run, "outcome": None})
         outcome = cast(AgentOutcome, state["outcome"])
-        if isinstance(outcome, Draft):
+        if isinstance(outcome, Draft | Silence):
             return replace(outcome, prompt_version=PROMPT_VERSION)
         return outcome
 
@@ -166,6 +166,7 @@ class _AgentRun:
             ask_consent=partial(checker.consent, left=self._time_left),
             ask_cancellation=partial(checker.cancellation, left=self._time_left),
             ask_safety=partial(checker.safety, left=self._time_left),
+            ask_silence=partial(checker.silence, left=self._time_left),
         )
         self._overview = ToolOutcome(result="")
         read_orders = partial(self._calls.read, CURRENT_ORDERS)
@@ -210,7 +211,7 @@ class _AgentRun:
         """Return the turn's outcome, or ``None`` if the check has rejected its draft."""
         now = self._situation()
         action = next_action(now)
-        if isinstance(action, Draft | HandedOver):
+        if isinstance(action, AgentOutcome):
             return action
         assert now.unchecked_draft is not None
         return await self._check_draft(now.unchecked_draft, now)

@@ -20,6 +20,7 @@ from commerce_agent.application.agent_tools.context import (
     AskCancellation,
     AskConsent,
     AskSafety,
+    AskSilence,
     ErrorResult,
     ToolOutcome,
     always_unsure,
@@ -106,10 +107,12 @@ class ToolCalls:
         has_checking_model: bool = False,
         ask_cancellation: AskCancellation = always_unsure,
         ask_safety: AskSafety = always_unsure,
+        ask_silence: AskSilence = always_unsure,
     ) -> None:
         self._ask_consent = ask_consent
         self._ask_cancellation = ask_cancellation
         self._ask_safety = ask_safety
+        self._ask_silence = ask_silence
         self._has_checking_model = has_checking_model
         self._turn = turn
         self._journal = journal
@@ -291,6 +294,8 @@ class ToolCalls:
             ask_consent=self._ask_consent,
             ask_cancellation=self._ask_cancellation,
             ask_safety=self._ask_safety,
+            ask_silence=self._ask_silence,
+            requested_tools=view.requested_tools(self._journal.steps),
             has_checking_model=self._has_checking_model,
             blocks=view.reply_blocks(self._journal.steps, turn.history),
             parting_words=change.parting_words,

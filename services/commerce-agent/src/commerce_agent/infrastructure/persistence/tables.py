@@ -82,6 +82,9 @@ customer_aliases = Table(
 LAST_ACTIVITY_SQL = "coalesce(last_message_at, '1970-01-01 00:00:00+00'::timestamptz)"
 """The sort key of the conversation list. Use exactly this expression, or the index is not used."""
 
+MET_SILENCE_SQL = "(answered_how = 'nothing_to_answer' and answered_by is not null)"
+"""The AI has read the message and stayed silent. ``answered_by`` is its turn's ``reply_id``."""
+
 NEEDS_PERSON_SQL = (
     "status = 'open' and (attention is not null or coalesce(waiting_since, first_unanswered_at)"
     " is not null and (owner <> 'ai' or trouble is not null))"

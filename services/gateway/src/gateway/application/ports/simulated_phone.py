@@ -51,6 +51,7 @@ class PhoneMessage:
     """``type`` and its fields. Image bytes are loaded separately."""
     stored: bool = False
     seen: bool = False
+    needs_no_reply: bool = False
     created_at: datetime
 
 

@@ -207,6 +207,7 @@ class SqlSimulatedPhones:
                     content={"type": "text", **row.content},
                     stored=row.stored,
                     seen=row.seen,
+                    needs_no_reply=row.needs_no_reply,
                     created_at=row.created_at,
                 )
                 for row in rows

@@ -126,7 +126,7 @@ class PendingVoiceNote:
 
 @dataclass(frozen=True, slots=True)
 class ReplyRecord:
-    """The result of marking messages as answered by the AI."""
+    """The result of marking messages as dealt with by the AI."""
 
     count: int
     """The number of messages that the reply answers."""
@@ -188,7 +188,12 @@ class MessageStore(Protocol):
         ...
 
     async def answer(
-        self, conversation_id: ConversationId, ids: Sequence[MessageId], *, by: ReplyId
+        self,
+        conversation_id: ConversationId,
+        ids: Sequence[MessageId],
+        *,
+        by: ReplyId,
+        how: MessageResolution = MessageResolution.AI,
     ) -> ReplyRecord:
         """Mark those of ``ids`` that are still pending as answered by the AI."""
         ...

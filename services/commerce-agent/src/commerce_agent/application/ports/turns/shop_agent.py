@@ -406,7 +406,16 @@ class HandedOver:
     """The outcome of a committed hand-over: the turn has ended and there is no reply to send."""
 
 
-AgentOutcome: TypeAlias = Draft | HandedOver
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Silence:
+    """The outcome of a turn whose messages need no reply."""
+
+    reason: str
+    """The model's words, for staff."""
+    prompt_version: str = ""
+
+
+AgentOutcome: TypeAlias = Draft | HandedOver | Silence
 
 
 class AgentUnavailable(Unavailable):
@@ -434,7 +443,7 @@ class ShopAgent(Protocol):
     """Answers a turn."""
 
     async def run(self, turn: Turn, journal: Journal) -> AgentOutcome:
-        """Run the model and its tools until there is a sendable draft or a hand-over.
+        """Run the model and its tools until there is a sendable draft, a hand-over or silence.
 
         Raises:
             AgentUnavailable: open circuit breaker, rate limit or provider outage; defer the turn.

@@ -33,6 +33,7 @@ class TurnOutcome(StrEnum):
 
     REPLIED = "replied"
     HANDED_OVER = "handed_over"
+    SILENT = "silent"
     ANSWERED_BY_PERSON = "answered_by_person"
     NOTHING_LEFT = "nothing_left"
     """All of its messages were revoked or answered some other way."""
@@ -108,6 +109,7 @@ class TurnStore(Protocol):
         reply_id: ReplyId | None = None,
         prompt_version: str | None = None,
         reason: str | None = None,
+        summary: str | None = None,
     ) -> None: ...
 
     async def hand_over(self, chat: ConversationId, cause: HandOver, reply_id: ReplyId) -> None:

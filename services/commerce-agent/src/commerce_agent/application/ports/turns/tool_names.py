@@ -10,6 +10,7 @@ ORDER_STATUS: Final = "get_order_status"
 QUOTE_SHIPPING: Final = "quote_shipping"
 QUOTE_TOTAL: Final = "quote_total"
 SEARCH_KNOWLEDGE: Final = "search_knowledge"
+STAY_SILENT: Final = "stay_silent"
 
 # actions that an argument selects
 CANCEL: Final = "cancel_order"

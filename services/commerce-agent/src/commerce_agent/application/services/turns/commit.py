@@ -1,18 +1,24 @@
-"""Commits a draft as the turn's reply, provided that the conversation has not changed."""
+"""Commits a turn's reply or its silence, provided that the conversation has not changed."""
 
+from commerce_agent.application.ports.conversations.message_store import (
+    MessageResolution,
+    ReplyRecord,
+)
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
-from commerce_agent.application.ports.turns.shop_agent import Draft
+from commerce_agent.application.ports.turns.shop_agent import Draft, Silence
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.message_parts import text_parts, with_images
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import TurnContext
+from commerce_agent.application.services.turns.journal_view import customer_messages
 from commerce_agent.application.services.turns.open_question import with_open_question
 from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.conversation import HandOver
+from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.repositories.conversation_repository import Lease, ReplyCommitContext
 from commerce_agent.domain.services.text.blocks import insert_blocks
+from commerce_agent.domain.services.text.message_text import text_for_agent
 from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.services.turn_rules import FAILED_TURNS_BEFORE_HAND_OVER
@@ -62,6 +68,62 @@ async def commit_reply(
     return True
 
 
+async def commit_silence(
+    uow: UnitOfWork, context: TurnContext, silence: Silence, *, lease: Lease, claim: Claim
+) -> bool:
+    """End the turn without a reply. Messages that it has not read get the next turn.
+
+    Returns ``False``, like `commit_reply`, if the lease, the owner or a read message changed.
+    """
+    commit_context = await uow.conversations.begin_commit(
+        lease, owner_epoch=context.owner_epoch, inbound_seq=None
+    )
+    if commit_context is None:
+        return False
+    conversation = commit_context.conversation
+    if conversation.inbound_seq != context.inbound_seq and await _has_edits(uow, context):
+        return False
+
+    reply_id = ReplyId(new_id())  # nothing is sent; it links the messages to the turn
+    dismissed = await uow.messages.answer(
+        conversation.id, context.read, by=reply_id, how=MessageResolution.NOTHING_TO_ANSWER
+    )
+    if not dismissed.count:
+        return False
+    await uow.turns.end(
+        context.turn_id,
+        TurnOutcome.SILENT,
+        reply_id=reply_id,
+        prompt_version=silence.prompt_version,
+        summary=silence.reason,
+    )
+    await _schedule_next_turn(uow, conversation, dismissed)
+    conversation.end_incident()
+    uow.tx.finish_with_commit(claim)
+    await uow.commit()
+    return True
+
+
+async def _has_edits(uow: UnitOfWork, context: TurnContext) -> bool:
+    """Check whether a message no longer says what the turn has read."""
+    steps = [entry.body for entry in context.entries]
+    read = {step.message_id: step.text for step in customer_messages(steps)}
+    stored = await uow.messages.present(context.read)
+    return any(
+        text_for_agent(message.content_type, message.body, message.content) != read[message.id]
+        for message in stored.values()
+    )
+
+
+async def _schedule_next_turn(
+    uow: UnitOfWork, conversation: Conversation, settled: ReplyRecord
+) -> None:
+    """End the customer's wait, or enqueue a turn for the messages that are left."""
+    conversation.settle(oldest_waiting=settled.oldest_waiting)
+    if conversation.first_unanswered_at is not None:
+        await uow.tx.enqueue(turn_task(conversation.id))
+
+
 async def _queue_reply(
     uow: UnitOfWork,
     commit_context: ReplyCommitContext,
@@ -87,9 +149,7 @@ async def _queue_reply(
         prompt_version=draft.prompt_version,
         reason=draft.fault,
     )
-    conversation.settle(oldest_waiting=answered.oldest_waiting)
-    if conversation.first_unanswered_at is not None:
-        await uow.tx.enqueue(turn_task(conversation.id))
+    await _schedule_next_turn(uow, conversation, answered)
     conversation.reply(
         turn_id=context.turn_id,
         reply_id=reply_id,

@@ -94,6 +94,11 @@ def tool_calls(steps: Sequence[JournalStep]) -> int:
     return sum(isinstance(step, ToolResultStep) for step in steps)
 
 
+def requested_tools(steps: Sequence[JournalStep]) -> frozenset[str]:
+    responses = (step for step in steps if isinstance(step, ModelResponseStep))
+    return frozenset(call.name for response in responses for call in response.tool_calls)
+
+
 def blocks(steps: Sequence[JournalStep]) -> tuple[Block, ...]:
     """Return the system-written text blocks for this turn's reply."""
     return latest_blocks(block for done in tool_result_steps(steps) for block in done.blocks)

@@ -25,6 +25,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from commerce_agent.application.ports.turns.tool_names import CANCEL, CONFIRM, HAND_OVER
 from commerce_agent.application.services.turns import code_steps, region_answer, restore_review
 from commerce_agent.application.services.turns import journal_view as view
+from commerce_agent.application.services.turns.silence import allowed_silence
 from commerce_agent.application.services.turns.situation import Situation
 from commerce_agent.domain.services.customer_texts.orders import reply_to_tap
 from commerce_agent.domain.services.customer_texts.system import please_type_line
@@ -243,6 +244,7 @@ POLICY: Final[tuple[Callable[[Situation], Action | None], ...]] = (
     _do_without_verdict,
     _say_that_staff_are_asked,
     # replies that need no model
+    allowed_silence,
     _ask_to_type_voice_note,
     _leave_safety_question_to_staff,
     _send_blocks_alone,

@@ -11,20 +11,21 @@ from commerce_agent.application.ports.conversations.participants import ChangeNo
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentMisconfigured,
+    AgentOutcome,
     AgentUnavailable,
     Draft,
     Fenced,
-    HandedOver,
     JournalStep,
     ModelResponseStep,
     ShopAgent,
+    Silence,
     Turn,
 )
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.model_health.outage import leave_to_staff
 from commerce_agent.application.services.notifications.orders import announce_placed
 from commerce_agent.application.services.payments.proof_filing import acknowledge_proofs
-from commerce_agent.application.services.turns.commit import commit_reply
+from commerce_agent.application.services.turns.commit import commit_reply, commit_silence
 from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.services.turns.context_loader import TurnContextLoader
 from commerce_agent.application.services.turns.journal import TurnJournal, lock_and_check_lease
@@ -86,10 +87,12 @@ class TurnRun:
                     if await self._commit(context, outcome):
                         return
                     rejected = outcome
+                elif isinstance(outcome, Silence) and await self._stay_silent(context, outcome):
+                    return
             context = await self.reader.reload(self.lease, rejected=rejected, left=self.held.left)
         self.held.given_back = True
 
-    async def _run_agent(self, context: TurnContext) -> Draft | HandedOver:
+    async def _run_agent(self, context: TurnContext) -> AgentOutcome:
         journal = TurnJournal(
             uow=self.uow,
             tenant_id=self.tenant_id,
@@ -123,6 +126,16 @@ class TurnRun:
             log.info(
                 "turn_ended", fault=draft.fault, discards=context.discards, **self._ids(context)
             )
+        return committed
+
+    async def _stay_silent(self, context: TurnContext, silence: Silence) -> bool:
+        async with self.uow(self.tenant_id) as uow:
+            committed = await commit_silence(
+                uow, context, silence, lease=self.lease, claim=self.claim
+            )
+        if committed:
+            self.held.given_back = True
+            log.info("turn_silent", **self._ids(context))
         return committed
 
     def _ids(self, context: TurnContext) -> dict[str, str]:

@@ -24,6 +24,7 @@ class ToolSettings:
     has_pick_up: bool
     has_places: bool
     has_couriers: bool
+    has_checking_model: bool = True
 
     @classmethod
     def of(cls, shop: ShopInfo) -> Self:
@@ -33,6 +34,7 @@ class ToolSettings:
             has_pick_up=shop.shipping.pick_up,
             has_places=shop.delivery.needs_place,
             has_couriers=shop.delivery.account is not None,
+            has_checking_model=shop.checking_model is not None,
         )
 
 
@@ -52,6 +54,8 @@ def _unused(shape: ToolSettings) -> Iterator[str]:
     features = shape.features
     if not (features.labels or features.ai_makes_labels):
         yield from ("label_conversation", "get_available_labels", "remove_label")
+    if not shape.has_checking_model:  # silence needs its verdict
+        yield "stay_silent"
     if not features.has_knowledge_images:
         yield "search_knowledge.send_image"
     if not shape.has_places:  # the fee is among the policies

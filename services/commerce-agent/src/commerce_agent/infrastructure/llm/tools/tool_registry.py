@@ -24,7 +24,7 @@ from shared.compat.tools import REMOVED_TOOLS, offered_call
 _ANY_STATE = (
     *("search_products", "search_knowledge", "quote_shipping", "add_to_order"),
     *("get_order_status", "change_order", "request_return", "update_customer_profile"),
-    *("ask_staff", "hand_over_to_human"),
+    *("ask_staff", "hand_over_to_human", "stay_silent"),
     *("label_conversation", "get_available_labels", "remove_label"),
 )
 

@@ -121,7 +121,7 @@ _MARK_ANSWERED = Prepared(
         WHERE tenant_id = :tenant AND conversation_id = :conversation
           AND direction = 'in' AND answered_how IS NULL
     ), answered AS (
-        UPDATE messages m SET answered_how = 'ai', answered_by = :reply FROM waiting w
+        UPDATE messages m SET answered_how = :how, answered_by = :reply FROM waiting w
         WHERE m.tenant_id = :tenant AND m.id = w.id AND w.id = ANY(:ids)
         RETURNING m.id
     )
@@ -244,13 +244,19 @@ class SqlMessageStore(TenantStore):
         return result.rowcount
 
     async def answer(
-        self, conversation_id: ConversationId, ids: Sequence[MessageId], *, by: ReplyId
+        self,
+        conversation_id: ConversationId,
+        ids: Sequence[MessageId],
+        *,
+        by: ReplyId,
+        how: MessageResolution = MessageResolution.AI,
     ) -> ReplyRecord:
         values = {
             "tenant": self._tenant_id,
             "conversation": conversation_id,
             "ids": list(ids),
             "reply": by,
+            "how": how.value,
         }
         [row] = await _MARK_ANSWERED.fetch(self._connection, values)
         return ReplyRecord(row["answered"], row["oldest"])

@@ -38,7 +38,7 @@ from commerce_agent.infrastructure.persistence.conversations.filters import filt
 from commerce_agent.infrastructure.persistence.conversations.inbox import to_note
 from commerce_agent.infrastructure.persistence.conversations.trial import TEST_CHANNELS
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes
-from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL
+from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL, MET_SILENCE_SQL
 from commerce_agent.infrastructure.persistence.turns.questions import MESSAGE_ORDER_SQL
 from commerce_agent.infrastructure.persistence.turns.step_outcomes import outcome_of
 from commerce_agent.infrastructure.persistence.work.chats import AWAITS_ANSWER, needs_person
@@ -69,7 +69,11 @@ _THREAD = f"""
            CAST(m.content->>'ack' AS smallint) AS ack, m.native_id, m.reply_to,
            m.answered_by AS reply_id, NULL AS author, NULL AS error_code,
            NULL AS error_detail, m.recovered,
-           m.sent_at AS at, m.edited_at, m.revoked_at, {{place}} AS place, false AS has_trace
+           m.sent_at AS at, m.edited_at, m.revoked_at, {{place}} AS place, false AS has_trace,
+           CASE WHEN {MET_SILENCE_SQL} THEN (
+               SELECT coalesce(summary, '') FROM turns
+               WHERE tenant_id = :tenant AND reply_id = m.answered_by LIMIT 1
+           ) END AS silence_reason
     FROM messages m WHERE m.tenant_id = :tenant AND m.conversation_id = {{conversation}}
     UNION ALL
     SELECT s.id, 'out', {_FROM_US}, 'message',
@@ -91,7 +95,7 @@ _THREAD = f"""
            s.error_code, CASE s.state WHEN 'failed' THEN s.error_detail END,
            false, s.created_at, NULL, NULL, s.created_at, s.kind = 'ai' OR s.kind = 'notice' AND (
                SELECT id FROM turns WHERE tenant_id = :tenant AND reply_id = s.reply_id LIMIT 1
-           ) IS NOT NULL
+           ) IS NOT NULL, NULL
     FROM sends s WHERE s.tenant_id = :tenant AND s.conversation_id = {{conversation}}
 """  # noqa: S608 - only our own expressions are put in
 

@@ -11,6 +11,7 @@ from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_UP_FIGURES
 from commerce_agent.infrastructure.persistence.reports.order_facts import ORDER_FIGURES
 from commerce_agent.infrastructure.persistence.reports.return_facts import RETURN_FIGURES
+from commerce_agent.infrastructure.persistence.tables import MET_SILENCE_SQL
 from commerce_agent.infrastructure.persistence.turns.step_outcomes import IS_EMPTY_SEARCH
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import SHOWN_ACTIVITY
@@ -42,6 +43,7 @@ _ACTIVITY = f"""
             FROM messages WHERE tenant_id = :tenant AND conversation_id = c.id
               AND received_at >= c.since AND kind = 'message'
               AND content #>> '{{rating,comment}}' IS DISTINCT FROM ''  -- a bare rating is no chat
+              AND {MET_SILENCE_SQL} IS NOT TRUE  -- nor is what asked nothing of the shop
             UNION ALL
             SELECT created_at, kind, '', 0 FROM sends
             WHERE tenant_id = :tenant AND conversation_id = c.id AND kind IN ('ai', 'staff')

@@ -74,6 +74,10 @@ $$;
 CREATE TRIGGER report_merge AFTER UPDATE OF conversation_id ON messages
 FOR EACH ROW WHEN (OLD.conversation_id <> NEW.conversation_id) EXECUTE FUNCTION report_merge();
 
+-- A message over which the AI stays silent no longer counts as a chat.
+CREATE TRIGGER report_silence AFTER UPDATE OF answered_how ON messages
+FOR EACH ROW WHEN (NEW.answered_how = 'nothing_to_answer') EXECUTE FUNCTION report_merge();
+
 CREATE FUNCTION report_new_orders() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN

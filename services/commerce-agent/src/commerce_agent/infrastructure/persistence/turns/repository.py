@@ -123,7 +123,7 @@ _ADD_HANDLES = _statement(
 _END = Prepared(
     """
     UPDATE turns SET state = 'ended', outcome = :outcome, reply_id = :reply, reason = :reason,
-                     prompt_version = :prompt_version, ended_at = platform_now()
+                     summary = :summary, prompt_version = :prompt_version, ended_at = platform_now()
     WHERE tenant_id = :tenant AND id = :turn
     """
 )
@@ -217,6 +217,7 @@ class SqlTurnStore(TenantStore):
         reply_id: ReplyId | None = None,
         prompt_version: str | None = None,
         reason: str | None = None,
+        summary: str | None = None,
     ) -> None:
         values = {
             "tenant": self._tenant_id,
@@ -225,6 +226,7 @@ class SqlTurnStore(TenantStore):
             "reply": reply_id,
             "prompt_version": prompt_version,
             "reason": reason,
+            "summary": summary,
         }
         await _END.defer(self._connection, values)
 

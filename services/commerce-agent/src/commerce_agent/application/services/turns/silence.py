@@ -1,0 +1,63 @@
+"""The agent's choice to send nothing: code vetoes it, and the checking model confirms it."""
+
+from typing import Final
+
+from commerce_agent.application.agent_tools.context import (
+    AgentContext,
+    Consent,
+    ToolOutcome,
+    as_result,
+)
+from commerce_agent.application.ports.turns.shop_agent import CustomerMessageStep, Silence
+from commerce_agent.application.ports.turns.tool_names import STAY_SILENT
+from commerce_agent.application.services.turns.situation import Situation
+from commerce_agent.domain.services.text.message_text import EDIT
+from shared.kernel.errors import Conflict
+
+_READABLE_TYPES: Final = ("text", EDIT, "sticker")
+_UNNOTICED_TOOLS: Final = frozenset(
+    {STAY_SILENT, "label_conversation", "get_available_labels", "remove_label"}
+)
+"""After any other tool, the customer may be owed a block or word of what was done."""
+
+
+class ReplyNeeded(Conflict):
+    """The model chose silence where it must answer."""
+
+    code = "reply_needed"
+    message = "This message needs a reply."
+
+
+async def stay_silent(context: AgentContext) -> ToolOutcome:
+    """Allow the turn to end without a reply. Raises `ReplyNeeded`."""
+    objection = _veto(context)
+    if objection is None and await context.ask_silence() is not Consent.YES:
+        objection = "They may expect an answer."
+    if objection is not None:
+        raise ReplyNeeded(f"{objection} Write a short reply, and do not call this again.")
+    return ToolOutcome(result=as_result({"silent": True}))
+
+
+def allowed_silence(now: Situation) -> Silence | None:
+    """Return the outcome if silence was allowed, and the customer has not written since."""
+    if now.last is None or now.last.heard or now.last.discarded:
+        return None
+    for done in now.last.done.values():
+        if done.action == STAY_SILENT and not done.error:
+            return Silence(reason=str(done.request.args["reason"]))
+    return None
+
+
+def _veto(context: AgentContext) -> str | None:
+    if context.open_question or context.asked:
+        return "A question to the customer is open."
+    if not all(map(_is_plain, context.heard)):
+        return "They sent more than words, such as a file that may be a receipt."
+    if context.requested_tools - _UNNOTICED_TOOLS:
+        return "They must hear what your other calls did."
+    return None
+
+
+def _is_plain(message: CustomerMessageStep) -> bool:
+    """Check that a message has nothing but the text that the checking model gets."""
+    return message.content_type in _READABLE_TYPES and not (message.picture or message.choice_id)
