@@ -15,7 +15,11 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.agent_tools.context import error_result
-from commerce_agent.domain.services.customer_texts.system import hand_over_line, please_wait_line
+from commerce_agent.domain.services.customer_texts.system import (
+    STAFF_ASKED_LINES,
+    hand_over_line,
+    please_wait_line,
+)
 from commerce_agent.domain.services.reply_check.fallback_replies import FallbackReason as Template
 from commerce_agent.domain.services.reply_check.fallback_replies import fallback_reply
 from commerce_agent.domain.services.turn_rules import model_retry_delay
@@ -394,7 +398,7 @@ async def test_19_context_that_stays_too_long_gets_a_fallback_and_then_a_hand_ov
         await _asks(path, text)
         assert len(llm.requests) == 2 * number
 
-    sorry = fallback_reply(Template.CAPS, "id")
+    sorry = STAFF_ASKED_LINES["id"]
     assert path.said() == [sorry, sorry, hand_over_line("id")]
     assert await path.owner() == "person"
     assert path.circuits.states()[_circuit(path)] is CircuitState.CLOSED
@@ -625,7 +629,7 @@ def _tool_result(request: LlmRequest) -> str:
 # -- 21: without end -------------------------------------------------------------------------------
 
 
-CAPS = fallback_reply(Template.CAPS, "id")
+CAPS = STAFF_ASKED_LINES["id"]
 
 
 async def test_21_a_loop_of_calls_ends_at_eight_answers(path: WholePath) -> None:
@@ -634,7 +638,7 @@ async def test_21_a_loop_of_calls_ends_at_eight_answers(path: WholePath) -> None
 
     assert path.said() == [CAPS]
     assert len(_llm(path).requests) == 8
-    assert (await path.journal()).count("tool") == 8
+    assert (await path.journal()).count("tool") == 8 + 1  # the last one asks staff
     assert await path.owner() == "ai"
     await path.assert_clean()
 
@@ -647,7 +651,7 @@ async def test_21_of_fifty_calls_at_once_thirty_are_carried_out(path: WholePath)
     assert path.said() == [CAPS]
     assert len(llm.requests) == 2
     results = await path.fetch(
-        "SELECT body->>'result' AS result FROM turn_steps WHERE kind = 'tool'"
+        "SELECT body->>'result' AS result FROM turn_steps WHERE name = 'search_products'"
     )
     refused = error_result("too_many_calls", "This reply has used up its tool calls.")
     assert [row["result"] == refused for row in results].count(False) == MAX_TOOL_CALLS
@@ -656,12 +660,12 @@ async def test_21_of_fifty_calls_at_once_thirty_are_carried_out(path: WholePath)
 
 
 async def test_21_ten_megabytes_are_neither_sent_nor_kept(path: WholePath) -> None:
-    """So much is no answer: asked once more, then the template."""
+    """So much is no answer: asked once more, then staff are told."""
     _llm(path).rule = lambda request: Say("kopi enak " * 1_000_000)
     started = asyncio.get_running_loop().time()
     await _asks(path)
 
-    assert path.said() == [fallback_reply(Template.NO_ANSWER, "id")]
+    assert path.said() == [CAPS]
     assert len(_llm(path).requests) == 2
     kept = await path.db.fetchval("SELECT sum(length(body::text)) FROM turn_steps")
     assert isinstance(kept, int)

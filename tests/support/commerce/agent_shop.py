@@ -224,10 +224,10 @@ class AgentShop:
         return ToolOutcome(result='{"handed_over":true}', committed=True)
 
 
-def has_asked_staff(outcome: AgentOutcome) -> bool:
+def has_asked_staff(outcome: AgentOutcome, fault: str = "invalid_draft") -> bool:
     """Check for a failed turn whose reply only says that staff have the question."""
     names = [each.name for each in getattr(outcome, "blocks", ())]
-    return names == [NEEDS_PERSON] and getattr(outcome, "fault", None) == "invalid_draft"
+    return names == [NEEDS_PERSON] and getattr(outcome, "fault", None) == fault
 
 
 def _no_network() -> Any:

@@ -88,6 +88,12 @@ async def test_a_hand_over_keeps_the_models_words(chat, call):
     assert (await chat.chat_env.conversation())["owner"] == "person"
 
 
+async def test_a_hand_over_does_not_also_say_that_staff_are_asked(chat):
+    question = ("ask_staff", {"question": "Paket sobek diganti?"})
+
+    assert await chat.say("paketnya sobek", asks(question), asks(HAND_OVER, text=SORRY)) == SORRY
+
+
 async def test_a_hand_over_with_untrue_words_sends_the_fixed_line(chat):
     await chat.say("paketnya sobek", asks(HAND_OVER, text="Kami ganti Rp75.000 ya, Kak."))
 

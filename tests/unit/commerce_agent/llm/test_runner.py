@@ -178,9 +178,9 @@ async def test_a_loop_of_tool_calls_ends_at_the_cap_of_model_calls() -> None:
     shop = AgentShop(ScriptedModel(otherwise=asks(SEARCH)))
     journal = shop.journal("kopi")
 
-    assert await shop.run(journal) == template(FallbackReason.CAPS)
+    assert has_asked_staff(await shop.run(journal), FallbackReason.CAPS)
     assert len(shop.model.calls) == MAX_MODEL_CALLS
-    assert await shop.run(journal) == template(FallbackReason.CAPS)
+    assert has_asked_staff(await shop.run(journal), FallbackReason.CAPS)
     assert len(shop.model.calls) == MAX_MODEL_CALLS
 
 
@@ -196,18 +196,17 @@ async def test_a_thirteenth_call_is_refused_and_ends_the_turn() -> None:
     journal = shop.journal("kopi")
 
     for _ in range(2):  # also when it is resumed
-        assert await shop.run(journal) == template(FallbackReason.CAPS)
+        assert has_asked_staff(await shop.run(journal), FallbackReason.CAPS)
         assert len(shop.catalogue.searches) == MAX_TOOL_CALLS
-    last = journal.steps[-1]
-    assert isinstance(last, ToolResultStep)
-    assert '"code":"too_many_calls"' in last.result
+    *_, refused, _asked = (step for step in journal.steps if isinstance(step, ToolResultStep))
+    assert '"code":"too_many_calls"' in refused.result
 
 
 async def test_no_call_is_left_open_when_a_turn_ends_at_a_cap() -> None:
     """The turn engine takes a new message in only when every call has its result."""
     shop = AgentShop(ScriptedModel(otherwise=asks(*[SEARCH] * 5)))
     journal = shop.journal("kopi")
-    assert await shop.run(journal) == template(FallbackReason.CAPS)
+    assert has_asked_staff(await shop.run(journal), FallbackReason.CAPS)
     asked = sum(
         len(step.tool_calls) for step in journal.steps if isinstance(step, ModelResponseStep)
     )
@@ -568,10 +567,10 @@ async def test_a_question_goes_to_a_model_that_takes_its_size() -> None:
     assert (len(first.calls), len(second.calls)) == (0, 1)
 
 
-async def test_a_question_that_no_model_takes_is_answered_by_the_template() -> None:
+async def test_a_question_that_no_model_takes_goes_to_staff() -> None:
     first = ScriptedModel()
     shop = two_models(first, ScriptedModel(), context_tokens=10, fallbacks=())
-    assert await shop.run(shop.journal("halo")) == template(FallbackReason.CAPS)
+    assert has_asked_staff(await shop.run(shop.journal("kopi")), FallbackReason.CAPS)
     assert first.calls == []
 
 

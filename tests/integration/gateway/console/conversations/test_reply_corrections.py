@@ -166,6 +166,18 @@ async def test_each_hand_over_says_why(cafe, question, responses, explanations):
     assert [text[: len(start)] for text, start in shown] == explanations
 
 
+async def test_staff_see_why_the_ai_stayed_silent(cafe):
+    await cafe.turn("halo", "Halo, Kak.")
+    cafe.model.verdicts('{"silence": "yes"}')
+    await cafe.turn("wkwk", asks(("stay_silent", {"reason": "Hanya <tawa>"})))
+    chat = await cafe.env.conversation_id()
+
+    messages = (await cafe.get(f"/conversations/{chat}/messages"))["data"]
+    assert [message["silence_reason"] for message in messages] == ["Hanya <tawa>", None, None]
+    page = await cafe.http.get(f"/console/inbox/{chat}", headers=await cafe.member() | INDONESIAN)
+    assert page.text.count("tidak perlu dibalas. Hanya &lt;tawa&gt;") == 1
+
+
 async def test_a_hand_over_without_a_turn_says_why(cafe):
     for _ in range(5):
         await cafe.turn("Pesan Anda sudah kami terima", "Baik.")

@@ -423,7 +423,7 @@ class Conversation(Aggregate):
         self.promised_at = next_asked_at
 
     def count_unanswered_from(self, oldest_waiting: datetime | None) -> None:
-        """Count the wait from a message that an outage left open, or from the end of quiet hours."""
+        """Count the wait from a message that an outage left open, or the end of quiet hours."""
         self.first_unanswered_at = oldest_waiting
 
     def continue_incident(self, since: datetime | None) -> None:

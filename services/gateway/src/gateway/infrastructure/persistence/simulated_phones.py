@@ -80,9 +80,10 @@ MESSAGES = text(
     SELECT * FROM (
         SELECT s.native_id, s.from_customer, s.body, s.content - 'data' AS content, s.created_at,
                s.seen_at IS NOT NULL AS seen,
-               EXISTS (SELECT FROM messages m WHERE m.tenant_id = s.tenant_id
-                       AND m.channel_id = s.channel_id AND m.direction = 'in'
-                       AND m.kind = 'message' AND m.native_id = s.native_id) AS stored
+               (SELECT coalesce(m.answered_how, 'waiting') FROM messages m
+                WHERE m.tenant_id = s.tenant_id AND m.channel_id = s.channel_id
+                  AND m.direction = 'in' AND m.kind = 'message' AND m.native_id = s.native_id
+               ) AS state
         FROM simulator_messages s
         WHERE s.tenant_id = :tenant AND s.channel_id = :channel AND s.address = :address
           AND (cast(:after AS text) IS NULL OR (s.created_at, s.native_id) > (
@@ -205,9 +206,9 @@ class SqlSimulatedPhones:
                     from_customer=row.from_customer,
                     text=row.body,
                     content={"type": "text", **row.content},
-                    stored=row.stored,
+                    stored=row.state is not None,
                     seen=row.seen,
-                    needs_no_reply=row.needs_no_reply,
+                    needs_no_reply=row.state == "nothing_to_answer",
                     created_at=row.created_at,
                 )
                 for row in rows

@@ -210,6 +210,10 @@ class MessageResponse(ResponseBody):
     author: str | None
     error_code: str | None
     error_detail: str | None = Field(default=None, description="Why a send failed.")
+    silence_reason: str | None = Field(
+        default=None,
+        description="Why the AI sent no reply to this message. Empty after the retention period.",
+    )
     description: str = Field(
         default="",
         description="The text, preceded by a bracketed description of any non-text content.",

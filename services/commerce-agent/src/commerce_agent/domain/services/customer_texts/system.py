@@ -86,7 +86,7 @@ def please_resend_line(language: str) -> str:
 
 
 def hand_over_line(language: str, hours: str = "", *, words: str = "") -> str:
-    """Return the hand-over message. ``words`` announce it themselves, and replace the fixed line."""
+    """Return the hand-over message. ``words`` announce it, in place of the fixed line."""
     hours_line = hours and _HOURS[language].format(hours=hours)
     line = f"{words}\n\n{hours_line}" if words else f"{_HAND_OVER[language]} {hours_line}"
     return line.strip()
