@@ -36,7 +36,7 @@ RULES = (
                  AND q.kind = 'conversation.turn' AND q.key = c.id::text
             WHERE m.tenant_id = ANY(:tenants) AND c.owner = 'ai'
               AND m.direction = 'in' AND m.answered_how IS NULL
-              AND (:settled AND (c.first_unanswered_at > platform_now()) IS NOT TRUE
+              AND (:settled
                    OR greatest(m.received_at, q.available_at, q.lease_until, c.lease_until, :since)
                       + :late < platform_now())
             """,

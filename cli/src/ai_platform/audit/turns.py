@@ -25,7 +25,7 @@ RULES = (
             LEFT JOIN queue_messages q ON q.tenant_id = c.tenant_id AND q.queue = 'crm_tasks'
                  AND q.kind = 'conversation.turn' AND q.key = c.id::text
             WHERE t.tenant_id = ANY(:tenants) AND t.state = 'open' AND c.owner = 'ai'
-              AND (:settled AND (c.first_unanswered_at > platform_now()) IS NOT TRUE
+              AND (:settled
                    OR greatest(t.started_at, q.available_at, q.lease_until, c.lease_until, :since)
                       + :late < platform_now())
             """,

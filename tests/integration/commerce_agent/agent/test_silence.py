@@ -58,9 +58,11 @@ async def test_an_open_recap_rules_silence_out(chat):
     assert chat.error["code"] == "reply_needed"
 
 
-async def test_a_possible_receipt_rules_silence_out(chat):
+@pytest.mark.parametrize("kind", ["image", "document", "view_once"])
+async def test_a_possible_receipt_rules_silence_out(chat, kind):
     chat.model.verdicts(AGREED)
-    await chat.chat_env.gets_photo()
+    await chat.chat_env.hears("ini")
+    await chat.chat_env.db.execute("UPDATE messages SET content_type = $1", kind)
 
     assert await chat.say("ok", asks(SILENT), REPLY) == REPLY
     assert "receipt" in chat.error["message"]

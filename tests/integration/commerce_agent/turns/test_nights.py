@@ -37,7 +37,7 @@ async def test_an_old_message_waits_for_the_morning(chat_env):
         await at_hour(chat_env, hour)
         assert (await chat_env.answered())["masih ada?"] is None
         assert (await chat_env.conversation())["owner"] == "ai"
-    await Auditor(chat_env.db).assert_clean()
+    await Auditor(chat_env.db).assert_clean(settled=False)
 
     await at_hour(chat_env, 32.1)
     assert (await chat_env.bubbles())[1:] == ["Jawaban untuk: masih ada?"]
@@ -71,7 +71,10 @@ async def test_the_wait_never_outlasts_the_service_window(chat_env, written, sta
     here = await chat_env.conversation_id()
     await chat_env.people.take_over(chat_env.tenant, here, actor="rina")
     await at_hour(chat_env, written, "masih ada?")
-    await chat_env.db.execute("UPDATE channels SET kind = 'whatsapp_cloud'")
+    await chat_env.db.execute(
+        "UPDATE channels SET kind = 'whatsapp_cloud', business_account_id = '1',"
+        " verify_token_ciphertext = api_key_ciphertext"
+    )
 
     await at_hour(chat_env, 22.1)
 
