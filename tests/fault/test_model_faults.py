@@ -634,7 +634,7 @@ CAPS = STAFF_ASKED_LINES["id"]
 
 async def test_21_a_loop_of_calls_ends_at_eight_answers(path: WholePath) -> None:
     _llm(path).rule = lambda request: CallTools(SEARCH)
-    await _asks(path)
+    await _asks(path, "ada kopi?")
 
     assert path.said() == [CAPS]
     assert len(_llm(path).requests) == 8
@@ -646,7 +646,7 @@ async def test_21_a_loop_of_calls_ends_at_eight_answers(path: WholePath) -> None
 async def test_21_of_fifty_calls_at_once_thirty_are_carried_out(path: WholePath) -> None:
     llm = _llm(path)
     llm.script(CallTools(*[SEARCH] * 50), CallTools(*[SEARCH] * 50))
-    await _asks(path)
+    await _asks(path, "ada kopi?")
 
     assert path.said() == [CAPS]
     assert len(llm.requests) == 2
@@ -663,7 +663,7 @@ async def test_21_ten_megabytes_are_neither_sent_nor_kept(path: WholePath) -> No
     """So much is no answer: asked once more, then staff are told."""
     _llm(path).rule = lambda request: Say("kopi enak " * 1_000_000)
     started = asyncio.get_running_loop().time()
-    await _asks(path)
+    await _asks(path, "ada kopi?")
 
     assert path.said() == [CAPS]
     assert len(_llm(path).requests) == 2
@@ -686,7 +686,7 @@ async def test_21_a_turn_ends_when_its_time_is_up_however_slowly_a_model_drips(
         return CallTools(SEARCH)
 
     llm.rule = slowly
-    await _asks(path)
+    await _asks(path, "ada kopi?")
 
     assert len(llm.requests) == 5
     assert path.said() == [HOLDING]

@@ -7,7 +7,7 @@ from commerce_agent.domain.services.customer_texts.system import STAFF_ASKED_LIN
 from tests.support.commerce.consent import QUOTE
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.sales import ADD, SEARCH
-from tests.support.fakes.scripted_model import asks
+from tests.support.fakes.scripted_model import asks, says
 
 ALL_CALLS = asks(*[SEARCH] * MAX_TOOL_CALLS)
 
@@ -40,8 +40,12 @@ async def test_a_buyer_may_repeat_herself_while_her_basket_grows(chat):
 
 @pytest.mark.parametrize(
     "calls",
-    [[asks(("add_to_order", {"nonsense": 1}))] * MAX_MODEL_CALLS, [ALL_CALLS, asks(SEARCH)]],
-    ids=["model calls", "tool calls"],
+    [
+        [asks(("add_to_order", {"nonsense": 1}))] * MAX_MODEL_CALLS,
+        [ALL_CALLS, asks(SEARCH)],
+        [says("", tokens=(20, 1024))] * 2,
+    ],
+    ids=["model calls", "tool calls", "output tokens"],
 )
 async def test_staff_get_the_request_that_hit_a_limit(chat, calls):
     assert await chat.say("wajik 3", *calls) == STAFF_ASKED_LINES["id"]

@@ -23,7 +23,6 @@ from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
 from llm_worker.infrastructure.llm.response_validator import (
     AnswerTooLarge,
-    AnswerTruncated,
     InvalidResponse,
 )
 from shared.kernel.errors import DomainError
@@ -75,10 +74,10 @@ class ChatModel:
         attempts: list[Attempt] = []
         try:
             reply = await _with_retry(partial(self._call, overview, tools, attempts), attempts)
-        except (AnswerTooLarge, AnswerTruncated) as error:
-            raise await self._record_empty_completion(FallbackReason.CAPS, attempts) from error
         except InvalidResponse as error:  # the caller has tried twice
-            raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts) from error
+            is_at_limit = any(map(self._has_hit_size_limit, attempts))
+            fault = FallbackReason.CAPS if is_at_limit else FallbackReason.NO_ANSWER
+            raise await self._record_empty_completion(fault, attempts) from error
         except ModelRefused as error:
             raise await self._record_empty_completion(FallbackReason.REFUSED, attempts) from error
         except (ContextTooLong, NoModelFits) as error:  # waiting makes nothing shorter
@@ -88,6 +87,12 @@ class ChatModel:
         if reply.answer.is_empty:
             raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts)
         return response_step(reply, attempts)
+
+    def _has_hit_size_limit(self, attempt: Attempt) -> bool:
+        """Check for a response that was too large, or that spent all its tokens on reasoning."""
+        config = self._llm.models.get(attempt.config_name)
+        is_spent = config is not None and attempt.tokens_out >= config.max_tokens
+        return is_spent or attempt.outcome == AnswerTooLarge.code
 
     async def _record_empty_completion(
         self, fault: FallbackReason, attempts: Sequence[Attempt]

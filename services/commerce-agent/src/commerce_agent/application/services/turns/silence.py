@@ -7,12 +7,12 @@ from commerce_agent.application.agent_tools.context import (
     Consent,
     ToolOutcome,
     as_result,
+    error_result,
 )
 from commerce_agent.application.ports.turns.shop_agent import CustomerMessageStep, Silence
 from commerce_agent.application.ports.turns.tool_names import STAY_SILENT
 from commerce_agent.application.services.turns.situation import Situation
 from commerce_agent.domain.services.text.message_text import EDIT
-from shared.kernel.errors import Conflict
 
 _READABLE_TYPES: Final = ("text", EDIT, "sticker")
 _UNNOTICED_TOOLS: Final = frozenset(
@@ -21,20 +21,14 @@ _UNNOTICED_TOOLS: Final = frozenset(
 """After any other tool, the customer may be owed a block or word of what was done."""
 
 
-class ReplyNeeded(Conflict):
-    """The model chose silence where it must answer."""
-
-    code = "reply_needed"
-    message = "This message needs a reply."
-
-
 async def stay_silent(context: AgentContext) -> ToolOutcome:
-    """Allow the turn to end without a reply. Raises `ReplyNeeded`."""
+    """Allow the turn to end without a reply, or tell the model why it must answer."""
     objection = _veto(context)
     if objection is None and await context.ask_silence() is not Consent.YES:
         objection = "They may expect an answer."
     if objection is not None:
-        raise ReplyNeeded(f"{objection} Write a short reply, and do not call this again.")
+        note = f"{objection} Write a short reply, and do not call this again."
+        return ToolOutcome(result=error_result("reply_needed", note))
     return ToolOutcome(result=as_result({"silent": True}))
 
 
