@@ -1,5 +1,8 @@
 """A chat in which a test scripts the model one turn at a time."""
 
+import time
+from datetime import timedelta
+
 import pytest_asyncio
 
 from commerce_agent.domain.value_objects.orders.selling import Recap
@@ -19,16 +22,26 @@ class Chat:
     """A customer and a scripted model. Every reply is delivered before the next message."""
 
     address = CUSTOMER
+    waited = timedelta()
 
     def __init__(self, chat_env, model):
         self.chat_env = chat_env
         self.model = model
 
     async def say(self, text, *answers, quoting=None):
+        at = time.time() + self.waited.total_seconds()
+        message = self.chat_env.hooks.message(text, chat=self.address, reply_to=quoting, at=at)
+        return await self.send([message], *answers)
+
+    async def wait(self, **duration):
+        self.waited += timedelta(**duration)
+        await self.chat_env.db.jump(timedelta(**duration))
+
+    async def send(self, webhooks, *answers):
         self.model.script(*answers)
         before = len(await self.chat_env.bubbles())
-        message = self.chat_env.hooks.message(text, chat=self.address, reply_to=quoting)
-        await self.chat_env.deliver(message)
+        for webhook in webhooks:
+            await self.chat_env.deliver(webhook)
         await self.chat_env.drain()
         assert self.model.left == 0
         await self.deliver()

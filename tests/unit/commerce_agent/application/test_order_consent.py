@@ -100,11 +100,14 @@ async def verify_with_yes(heard, *, asked=ASKED, history=None, quote=None, metho
         currency="IDR",
         language="id",
         heard=heard,
+        now=AT,
+        blocks=(),
         history=history or chat_with()[:1],
         payment_settings=SimpleNamespace(methods=methods),
         ask_consent=AsyncMock(return_value=Consent.YES),
     )
     order = a_draft()
+    order.set_payment_method(asked.payment_method)
     order.show(RULE, at=AT)
     return await ProposedConsent().verify(context, asked, order, quote)
 

@@ -354,7 +354,6 @@ class Sale:
         elif quote.failed or "needs" in quote.data:
             self._not_quoted(quote, wanted)
         else:
-            self._order.say("bill")
             self._order.block(quote)
             self._order.closes = True
 

@@ -6,7 +6,6 @@ from typing import Final
 INDONESIAN: Final[Mapping[str, str]] = {
     "basket": "Siap kak, ini keranjangnya ya 😊",
     "so_far": "Ini isi keranjangnya ya kak:",
-    "bill": "Siap kak, ini ringkasannya ya:",
     "look_again": "Boleh dicek sekali lagi ya kak:",
     "price_changed": "Ada harga yang berubah, kak. Boleh dicek lagi ya:",
     "checked": "Saya cek ya kak:",
@@ -64,7 +63,6 @@ INDONESIAN: Final[Mapping[str, str]] = {
 ENGLISH: Final[Mapping[str, str]] = {
     "basket": "Sure, here's your basket 😊",
     "so_far": "Here's your basket:",
-    "bill": "Great, here's everything together:",
     "look_again": "Could you look at it once more?",
     "price_changed": "A price has changed. Could you look at it once more?",
     "checked": "Let me check:",

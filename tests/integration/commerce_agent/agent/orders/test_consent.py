@@ -219,18 +219,18 @@ async def test_code_takes_a_yes_only_to_the_question_of_the_last_reply(chat, rep
     assert await chat.status() == "draft"
 
 
-async def test_the_question_whether_to_order_does_not_reopen_a_recap_after_staff_wrote(chat):
+async def test_the_question_whether_to_order_reopens_a_recap_after_staff_wrote(chat):
     chat_env = chat.chat_env
     await chat.recap()
     where = (chat_env.tenant, await chat_env.conversation_id())
-    await chat_env.people.send_as_staff(*where, "ganti L ya", actor="Ani")
+    await chat_env.people.send_as_staff(*where, "masih ada kak", actor="Ani")
     await chat_env.people.return_to_ai(*where, actor="Ani")
     await chat.deliver()
     await chat.say("melar ga?", says("Tidak. Lanjut pesan?"))
 
-    await chat.say("ya", says("Baik"))
+    await chat.say("ya")
 
-    assert await chat.status() == "draft"
+    assert await chat.status() == "confirmed"
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import takewhile
 from typing import Final
 
@@ -11,6 +11,7 @@ from commerce_agent.application.agent_tools.context import AgentContext, Consent
 from commerce_agent.application.agent_tools.free_text import is_harmless
 from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK
 from commerce_agent.application.ports.catalogue import CatalogueSearch
+from commerce_agent.application.ports.turns.sent_questions import MAX_RECAP_AGE
 from commerce_agent.application.ports.turns.shop_agent import (
     Block,
     CustomerMessageStep,
@@ -22,6 +23,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from commerce_agent.domain.entities.order import RECAP_TTL, Order
 from commerce_agent.domain.services.customer_texts.consent import PLAIN_YES_LINES
 from commerce_agent.domain.services.customer_texts.orders import (
+    changes_text,
     confirm_button_id,
     is_recap_button,
     recap_buttons,
@@ -30,7 +32,11 @@ from commerce_agent.domain.services.customer_texts.orders import (
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.intents import consent
 from commerce_agent.domain.services.intents.order_confirmation import agrees, is_plain_yes
-from commerce_agent.domain.services.intents.payment_words import names_other_method, without_method
+from commerce_agent.domain.services.intents.payment_words import (
+    before_method,
+    names_other_method,
+    without_method,
+)
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.errors import Conflict
@@ -70,10 +76,10 @@ def _answers(
 
 
 def agreed_recap(turn: Turn, heard: Sequence[CustomerMessageStep]) -> Question | None:
-    """Return the recap that a plain yes confirms, also one that comes with its receipts."""
+    """Return the recap that a plain yes confirms without a verdict, also beside its receipts."""
     asked = turn.asked
-    if asked is None or turn.now - asked.at > RECAP_TTL:
-        return confirmed_recap(asked, heard)
+    if asked is None or _is_late(asked, turn.now) or has_lapsed(asked, turn.history, turn.now):
+        return None
     receipts = {
         proof.id
         for proof in turn.background.unmatched_proofs
@@ -100,12 +106,39 @@ def replies_to_recap(asked: PendingRecap, heard: Sequence[CustomerMessageStep]) 
     """Check that the messages directly follow the recap, quote it, or name its code."""
     code = rf"(?i)\b{asked.question.recap.code}\b"
     names_code = re.search(code, unquoted_customer_text(heard)) is not None
-    return _may_answer(asked, heard) and (names_code or asked.is_answered_by(heard))
+    return may_answer(asked, heard) and (names_code or asked.is_answered_by(heard))
 
 
 def has_staff_written_since(asked: PendingRecap, history: Sequence[HistoryMessage]) -> bool:
     """Check for a staff message after the recap. It may have asked or agreed anything."""
     return any(message.by == "staff" and message.at > asked.at for message in history)
+
+
+def has_lapsed(asked: PendingRecap, history: Sequence[HistoryMessage], now: datetime) -> bool:
+    """Check that no yes holds for this recap any more, so that it must be shown again."""
+    is_too_old = now - (asked.shown_at or asked.at) > MAX_RECAP_AGE
+    return is_too_old or has_staff_written_since(asked, history)
+
+
+def _is_late(asked: PendingRecap, now: datetime) -> bool:
+    """Check that so much time has passed that even a plain yes may mean something else."""
+    return now - asked.at > RECAP_TTL
+
+
+def unsent_recap(blocks: Sequence[Block]) -> Block | None:
+    """Return the block of this turn's reply that asks whether to place the order."""
+    return next((block for block in blocks if isinstance(block.question, Question)), None)
+
+
+def covers(asked: PendingRecap, recap: Block) -> bool:
+    """Check that a yes to what was asked would also hold for a recap that is not sent yet."""
+    before = asked.question
+    after = recap.question
+    if not isinstance(after, Question) or after.has_refusal:
+        return False
+    if before.content is None or after.content is None:
+        return before == after
+    return before.content.covers(after.content)
 
 
 def unquoted_customer_text(heard: Sequence[CustomerMessageStep]) -> str:
@@ -125,7 +158,7 @@ def _confirm_tap_as_code(asked: PendingRecap, step: CustomerMessageStep) -> Cust
     return replace(step, content_type="text", text=code, reply_to=None, at=after)
 
 
-def _may_answer(recap: PendingRecap, messages: Sequence[CustomerMessageStep]) -> bool:
+def may_answer(recap: PendingRecap, messages: Sequence[CustomerMessageStep]) -> bool:
     """Check for text that was written after all of the recap was sent and quotes nothing else."""
     return recap.precedes(messages) and all(each.content_type == "text" for each in messages)
 
@@ -175,21 +208,29 @@ class ProposedConsent:
             NotAgreed: any other reason; the message tells the model what to do instead.
         """
         text = context.said
-        _require_no_veto(context, asked, quote)
-        is_open = replies_to_recap(asked, context.heard)
-        is_interrupted = has_staff_written_since(asked, context.history)
-        if not is_open and (is_interrupted or not _may_answer(asked, context.heard)):
+        _require_no_veto(context, order.payment_method, quote)
+        heard = [_confirm_tap_as_code(asked, each) for each in context.heard]
+        if has_lapsed(asked, context.history, context.now) or not may_answer(asked, heard):
             raise AnswersSomethingElse
-        if order.shown is None:  # this turn has changed the basket
-            raise UnclearConsent
+        recap = unsent_recap(context.blocks)
+        if order.shown is None or (recap and not covers(asked, recap)):
+            raise UnclearConsent  # this turn has changed the basket
 
+        is_open = replies_to_recap(asked, heard)
         since = "" if is_open else last_reply(context.history)
-        verdict = await context.ask_consent(recap_text(order, (), context.language), since, text)
+        unusual = _unusual(context, asked, order)
+        verdict = await context.ask_consent(
+            recap_text(order, (), context.language), since, text, unusual
+        )
         if verdict is Consent.NO:
             raise NotAgreed(
-                "Not placed: this is not a yes to the recap as it stands. Answer what they said."
+                "Not placed: this is not a yes to the recap as it stands. If they want another way"
+                " to pay or any other change, call quote_total. Otherwise answer what they said."
             )
-        if verdict is Consent.YES or (is_open and _is_yes_with_details(asked, text)):
+        is_prompt = is_open and not _is_late(asked, context.now)
+        if verdict is Consent.YES or (
+            is_prompt and is_yes_with_details(asked, text, order.payment_method)
+        ):
             return ", ".join(
                 each
                 for each in consent.time_and_name(text)
@@ -204,9 +245,25 @@ class ProposedConsent:
         raise UnclearConsent
 
 
-def _is_yes_with_details(asked: PendingRecap, text: str) -> bool:
+def _unusual(context: AgentContext, asked: PendingRecap, order: Order) -> dict[str, str]:
+    """Describe a long pause, and what the recap has gained since the customer read it."""
+    unusual = {}
+    if _is_late(asked, context.now):
+        hours = (context.now - asked.at) / timedelta(hours=1)
+        unusual["delay"] = f"about {hours:.0f} h"
+    before = asked.question.content
+    if before and (changes := changes_text(order, before, context.language)):
+        unusual["changed"] = changes
+    return unusual
+
+
+def is_yes_with_details(asked: PendingRecap, text: str, method: PaymentMethod | None) -> bool:
+    """Check for a plain yes with nothing but a time, a name or the order's ``method``."""
+    # "cod ya" and "boleh cod" only ask for it
+    if method is not asked.payment_method and not consent.opens_with_yes(before_method(text)):
+        return False
     terms = (asked.question.recap.code, asked.delivery, asked.address)
-    readings = (text, without_method(text, asked.payment_method))  # "link" is a method too
+    readings = (text, without_method(text, method))  # "link" is a method too
     return any(consent.agrees_with_details(reading, *terms) for reading in readings)
 
 
@@ -222,10 +279,11 @@ def plain_yes_line(context: AgentContext, asked: PendingRecap, order: Order) -> 
     return Block(name=BASKET_BLOCK, text=text, question=question, choices=buttons)
 
 
-def _require_no_veto(context: AgentContext, asked: PendingRecap, quote: str | None) -> None:
+def _require_no_veto(
+    context: AgentContext, method: PaymentMethod | None, quote: str | None
+) -> None:
     """Raise `NotAgreed` for the facts that rule out a yes, whatever the words mean."""
     text = context.said
-    method = asked.payment_method
     if quote and not consent.is_quote(quote, text):
         raise NotAgreed(
             "Not placed: consent must be copied exactly from the customer's latest message."

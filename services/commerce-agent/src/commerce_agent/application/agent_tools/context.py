@@ -43,8 +43,9 @@ class Consent(StrEnum):
     """Also the verdict of a checking model that is off or has failed."""
 
 
-AskConsent: TypeAlias = Callable[[str, str, str], Awaitable[Consent]]
-"""Takes a recap's text, the shop's last reply if it is another, and the unanswered words."""
+AskConsent: TypeAlias = Callable[[str, str, str, Mapping[str, str]], Awaitable[Consent]]
+"""Takes a recap's text, the shop's last reply if it is another, the unanswered words, and what is
+unusual about them."""
 AskCancellation: TypeAlias = Callable[[str, str, str], Awaitable[Consent]]
 """Takes an order's text, the shop's last reply and the customer's unanswered words."""
 AskSafety: TypeAlias = Callable[[str, str], Awaitable[Consent]]
@@ -53,7 +54,7 @@ AskSilence: TypeAlias = Callable[[], Awaitable[Consent]]
 """Asks whether the unanswered messages can do without a reply."""
 
 
-async def always_unsure(*texts: str) -> Consent:
+async def always_unsure(*texts: object) -> Consent:
     """Answer as a shop without a checking model does."""
     return Consent.UNSURE
 
@@ -84,6 +85,8 @@ class AgentContext:
     """Builds an `Effect`, which also journals the outcome. The tool then returns ``None``."""
     asked: PendingRecap | None = None
     """The current recap, if it has reached the customer."""
+    last_recap: Question | None = None
+    """The recap that the customer has read last, also if the basket has changed since."""
     open_question: OpenQuestion | None = None
     """The question to which the pending messages reply."""
     heard: tuple[CustomerMessageStep, ...] = ()

@@ -51,7 +51,6 @@ from commerce_agent.domain.value_objects.replies import (
     FactKind,
     LineFact,
     OrderFact,
-    Question,
     TurnFacts,
 )
 from shared.kernel.errors import DomainError
@@ -165,7 +164,10 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
         }
         for change in shown.repriced
     ]
-    question = Question(order_id=order.id, recap=shown.recap)
+    question = shown.question
+    last = context.last_recap
+    since = last.content if last and last.order_id == order.id else None
+    offer = _payment_offer(context, shown)
     outcome = _outcome(
         context,
         {
@@ -177,9 +179,7 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
         [order],
         Block(
             name=BASKET_BLOCK,
-            text=recap_text(
-                order, shown.repriced, context.language, _payment_offer(context, shown)
-            ),
+            text=recap_text(order, shown.repriced, context.language, offer, since=since),
             question=question,
             choices=recap_buttons(question, context.language),
         ),

@@ -1,8 +1,9 @@
 """Agent tools for the customer's basket and orders."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
+from datetime import datetime
 from functools import partial
 
 from commerce_agent.application.agent_tools import delivery as shipping_results
@@ -25,6 +26,7 @@ from commerce_agent.application.agent_tools.confirmation import (
     NotAgreed,
     ProposedConsent,
     plain_yes_line,
+    unsent_recap,
 )
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
@@ -60,7 +62,7 @@ from commerce_agent.application.services.orders.order_service import (
     OrderPreview,
     OrderService,
 )
-from commerce_agent.domain.entities.order import RECAP_TTL, Order, OrderNotOpen, RecapOutdated
+from commerce_agent.domain.entities.order import Order, OrderNotOpen, RecapOutdated
 from commerce_agent.domain.entities.orders.errors import BelowMinimum
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
@@ -69,12 +71,15 @@ from commerce_agent.domain.services.intents.consent import is_quote
 from commerce_agent.domain.services.intents.order_confirmation import unknown_words
 from commerce_agent.domain.services.intents.payment_words import resolve_method
 from commerce_agent.domain.services.orders.changes import is_copy
+from commerce_agent.domain.services.orders.recap_content import recap_content
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.deals import DealWaiting
 from commerce_agent.domain.value_objects.orders.stages import Action
 from commerce_agent.domain.value_objects.questions import CancelQuestion
 from shared.kernel.errors import Conflict
+
+_OUTDATED = (RecapOutdated, VoucherRefused, BelowMinimum)
 
 
 class TooFewInStock(Conflict):
@@ -185,7 +190,7 @@ class OrderTools:
     async def confirm_order(
         self, context: AgentContext, *, consent: str | None = None, note: str | None = None
     ) -> ToolOutcome | None:
-        """Place the order that the customer agreed to, or show the recap again if it is outdated.
+        """Place the order that the customer agreed to, or ask again if their yes does not hold.
 
         ``consent`` quotes the customer's words where they are more than a plain yes, and ``note``
         is a wish that came with them.
@@ -209,28 +214,13 @@ class OrderTools:
             time = time_in(context, order, details) or time_in(context, order, customer_note)
             if time and not fits_recap(context, order, time):
                 return await self.quote_total(context, time=time.isoformat())
-            is_requoted = _was_only_quoted_again(context, asked, order)
-            await self.orders.confirm(
-                context.tenant_id,
-                order.id,
-                order.recap if is_requoted else asked.question.recap,
-                in_chat=True,
-                asked_in=asked.reply_id if is_requoted else None,
-                note=customer_note or details,
-                effect=context.change(partial(order_results.placed, context)),
-                scheduled_for=time,
-            )
+            return await self._place(context, asked, order, customer_note or details, time)
         except OutOfStock as error:
             return order_results.insufficient_stock(order, error)
-        except AnswersSomethingElse as error:
-            if line := plain_yes_line(context, asked, order):
-                result = error_result(error.code, error.detail, block=line.mark)
-                return ToolOutcome(result=result, blocks=(line,))
-            ask_again = partial(order_results.recap_after_error, context, error)
-            return await self.show_recap(context, order.id, to_outcome=ask_again)
-        except (RecapOutdated, VoucherRefused, BelowMinimum):
+        except NotAgreed as error:
+            return await self._ask_again(context, asked, order, error)
+        except _OUTDATED:
             return await self.show_recap(context, order.id)
-        return None
 
     async def cancel_order(
         self, context: AgentContext, *, order: str | None = None
@@ -301,6 +291,66 @@ class OrderTools:
         """Price the basket and show its recap, or ask what it lacks. It is not a tool."""
         effect = context.change(to_outcome or partial(order_results.recap, context))
         show = partial(self.orders.show, context.tenant_id, order_id, effect=effect)
+        return await self._check_out(context, order_id, show, courier=courier, proposed=proposed)
+
+    async def _place(
+        self,
+        context: AgentContext,
+        asked: PendingRecap,
+        order: Order,
+        note: str,
+        time: datetime | None,
+    ) -> ToolOutcome | None:
+        """Place the order of a verified yes. An outdated recap is priced again first."""
+        confirm = partial(
+            self.orders.confirm,
+            context.tenant_id,
+            order.id,
+            in_chat=True,
+            note=note,
+            effect=context.change(partial(order_results.placed, context)),
+            scheduled_for=time,
+        )
+        with suppress(*_OUTDATED):
+            await confirm(asked.question.recap)
+            return None
+
+        is_unchanged = order.shown == asked.question.recap
+        agreed = recap_content(order) if is_unchanged else asked.question.content
+        if agreed is None:
+            raise RecapOutdated
+
+        async def confirm_or_ask() -> None:
+            ask = context.change(partial(order_results.recap, context))
+            recap = await self.orders.renew_recap(context.tenant_id, order.id, agreed, effect=ask)
+            if recap is not None:
+                await confirm(recap, asked_in=asked.reply_id)
+
+        return await self._check_out(context, order.id, confirm_or_ask)
+
+    async def _ask_again(
+        self, context: AgentContext, asked: PendingRecap, order: Order, error: NotAgreed
+    ) -> ToolOutcome | None:
+        """Ask for a yes, or raise ``error`` if the customer's words are surely none."""
+        question = unsent_recap(context.blocks)
+        if question is None and not isinstance(error, AnswersSomethingElse):
+            raise error
+        if block := question or plain_yes_line(context, asked, order):
+            result = error_result(error.code, error.detail, block=block.mark)
+            return ToolOutcome(result=result, blocks=(block,))
+        to_outcome = partial(order_results.recap_after_error, context, error)
+        return await self.show_recap(context, order.id, to_outcome=to_outcome)
+
+    async def _check_out(
+        self,
+        context: AgentContext,
+        order_id: OrderId,
+        show: Callable[[], Awaitable[object]],
+        *,
+        courier: str | None = None,
+        proposed: Sequence[Place] = (),
+    ) -> ToolOutcome | None:
+        """Run ``show``, which prices the basket, or ask what the basket lacks."""
         try:
             if self.shipping is not None:
                 return await self.shipping.check_out(
@@ -397,16 +447,3 @@ def _customer_note(context: AgentContext, note: str) -> str:
     """Return a note that came with a yes, unless it is the yes itself. Raises `UnsafeFreeText`."""
     is_yes = not unknown_words(note) or is_quote(context.said, note)
     return "" if is_yes else validate_free_text(context, note)
-
-
-def _was_only_quoted_again(context: AgentContext, asked: PendingRecap, order: Order) -> bool:
-    """Check whether this turn made a new recap that differs from the agreed one only in its note.
-
-    Models save a pick-up time with ``quote_total`` before they confirm.
-    """
-    return (
-        order.asked_in is None
-        and order.shown is not None
-        and replace(order, note=asked.note).recap == asked.question.recap
-        and context.now - asked.at <= RECAP_TTL
-    )

@@ -125,6 +125,8 @@ class ConversationRow:
     """The latest message's content type, if ``last_text`` begins with a description of it."""
     promised_at: datetime | None = None
     """Since when the customer waits for an answer that the AI promised."""
+    has_agreed_order: bool = False
+    """The customer agreed to order, and has left the AI's last question unanswered."""
     attention: tuple[Attention, ...] = ()
     question: Mapping[str, Any] | None = None
     """``type`` and ``text`` of the customer's last message, if the chat needs a person and ends

@@ -109,6 +109,8 @@ class Conversation(Aggregate):
     """The last time at which staff replied, resolved it or returned it to the AI."""
     promised_at: datetime | None = None
     """Since when the customer waits for an answer that the AI said staff would give."""
+    agreed_at: datetime | None = None
+    """Since when an order that the customer has agreed to waits for one more answer of theirs."""
     reviewed_at: datetime | None = None
     """The ``last_message_at`` at which it was last checked for a lost sale."""
 
@@ -144,6 +146,12 @@ class Conversation(Aggregate):
         self.attention = frozenset()
         self.attended_at = at
         self.promised_at = None
+        self.agreed_at = None
+
+    def follow_agreement(self, *, is_new: bool, is_asked: bool, at: datetime) -> None:
+        """Note an AI reply. A yes that placed nothing stays open while replies ask for one."""
+        is_open = is_new or (is_asked and self.agreed_at is not None)
+        self.agreed_at = at if is_open else None
 
     def promise_answer(self, *, at: datetime) -> bool:
         """Record that staff owe the customer an answer. Returns False if they did already."""
@@ -453,6 +461,7 @@ class Conversation(Aggregate):
         self.first_unanswered_at = _earliest(self.first_unanswered_at, gone.first_unanswered_at)
         self.waiting_since = _earliest(self.waiting_since, gone.waiting_since)
         self.attention |= gone.attention
+        self.agreed_at = _latest(self.agreed_at, gone.agreed_at)
         self.attended_at = _latest(self.attended_at, gone.attended_at)
         if promised_at := _earliest(self.promised_at, gone.promised_at):
             self.promised_at = _latest(promised_at, self.attended_at)

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import TypeAlias
 
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.orders.recap_content import RecapContent
 from commerce_agent.domain.value_objects.orders.selling import Recap
 
 
@@ -19,6 +20,10 @@ class Question:
     recap: Recap
     unclear_answers: int = field(default=0, compare=False)
     """How often the customer was asked for a plain yes to this recap."""
+    content: RecapContent | None = field(default=None, compare=False)
+    """``None`` if a release up to 0.5.0 asked."""
+    has_refusal: bool = field(default=False, compare=False)
+    """The recap says that the customer's way to pay or voucher cannot be used."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

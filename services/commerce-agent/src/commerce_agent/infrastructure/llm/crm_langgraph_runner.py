@@ -30,6 +30,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from commerce_agent.application.ports.turns.tool_names import CONFIRM, HAND_OVER, REPLY, WITHDRAW
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.application.services.turns.policy import MAX_TOOL_CALLS, Work, next_action
+from commerce_agent.application.services.turns.recap_answer import has_agreed_in_vain
 from commerce_agent.application.services.turns.situation import Situation
 from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.reply_check.fallback_replies import (
@@ -93,6 +94,8 @@ class CRMLangGraphRunner:
         await run.read_overview()
         state = await self._graph.ainvoke({"run": run, "outcome": None})
         outcome = cast(AgentOutcome, state["outcome"])
+        if isinstance(outcome, Draft):
+            outcome = replace(outcome, has_agreed=run.has_agreed())
         if isinstance(outcome, Draft | Silence):
             return replace(outcome, prompt_version=PROMPT_VERSION)
         return outcome
@@ -215,6 +218,9 @@ class _AgentRun:
             return action
         assert now.unchecked_draft is not None
         return await self._check_draft(now.unchecked_draft, now)
+
+    def has_agreed(self) -> bool:
+        return has_agreed_in_vain(self._situation())
 
     def _situation(self) -> Situation:
         return Situation(

@@ -27,7 +27,8 @@ with numbered choices. Ask only for required options. Do not add again what is i
 7. Once you know pick-up or the address, call quote_total along with the basket change; else ask \
 which. Do not ask how they will pay.
 8. If your last call takes `reply`, give your message there. If asked again, it was not sent.
-9. Ask nothing after a recap. After a side question do not repeat it: end with "Lanjut pesan?" \
+9. A recap stands alone: its `reply` is only "[[order]]", unless you must answer something else. \
+Ask nothing after it. After a side question do not repeat it: end with "Lanjut pesan?" \
 or "Shall I place the order?", unless they want to wait."""
 
 REPAIR: Final = """\

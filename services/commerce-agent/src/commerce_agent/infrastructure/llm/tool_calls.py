@@ -279,6 +279,7 @@ class ToolCalls:
             effect=change.key,
             change=change,
             asked=turn.asked,
+            last_recap=turn.last_recap,
             open_question=turn.open_question,
             heard=incoming,
             history=turn.history,

@@ -103,6 +103,8 @@ IS_PROMISED_SQL = (
 Release 0.4.0 leaves ``promised_at`` when staff reply, and sets only ``attended_at``.
 """
 
+HAS_AGREED_SQL = "status = 'open' and agreed_at is not null"
+
 IS_UNREVIEWED_SQL = "reviewed_at is null or reviewed_at < last_message_at"
 
 conversations = Table(
@@ -145,6 +147,7 @@ conversations = Table(
     Column("attention", ARRAY(Text)),
     timestamp_column("attended_at"),
     timestamp_column("promised_at"),
+    timestamp_column("agreed_at"),
     timestamp_column("redirected_at"),
     timestamp_column("reviewed_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
@@ -158,6 +161,7 @@ conversations = Table(
     Index("ix_conversations_customer", "customer_id"),
     Index("ix_conversations_needs_person", "tenant_id", postgresql_where=text(NEEDS_PERSON_SQL)),
     Index("ix_conversations_promised", "tenant_id", postgresql_where=text(IS_PROMISED_SQL)),
+    Index("ix_conversations_agreed", "tenant_id", postgresql_where=text(HAS_AGREED_SQL)),
     Index("ix_conversations_status", "tenant_id", "status", "assignee"),
     Index(
         "ix_conversations_assignee",

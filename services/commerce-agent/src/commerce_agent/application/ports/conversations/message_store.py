@@ -248,6 +248,10 @@ class MessageStore(Protocol):
         """Mark a message as revoked. It is then no longer pending."""
         ...
 
+    async def dismiss_replaced_reactions(self, conversation_id: ConversationId) -> bool:
+        """End the wait of changed or removed reactions. Returns whether there were any."""
+        ...
+
     async def dismiss(self, message_id: MessageId) -> None:
         """Mark a message as leaving nothing to answer."""
         ...

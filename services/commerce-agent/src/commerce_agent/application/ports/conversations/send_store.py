@@ -149,6 +149,10 @@ class SendStore(Protocol):
         """List the conversation's failed sends of the kinds whose failure needs a person."""
         ...
 
+    async def asks_open_question(self, conversation: Conversation, native_id: str) -> bool:
+        """Check that a send's reply has the basket's recap, or is the last and has a question."""
+        ...
+
     async def find_last_choices(self, conversation_id: ConversationId) -> Choices | None:
         """Return the choices of the conversation's last sent message, if it has any."""
         ...

@@ -2,12 +2,15 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
-from typing import Protocol
+from datetime import datetime, timedelta
+from typing import Final, Protocol
 
 from commerce_agent.domain.value_objects.ids import ReplyId
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.questions import OpenQuestion, Question
+
+MAX_RECAP_AGE: Final = timedelta(hours=24)
+"""The time for which a yes in the chat can place a recap's order."""
 
 
 class Answer(Protocol):
@@ -30,7 +33,7 @@ class SentQuestion:
     at: datetime
     """The time at which the last part of its reply was sent."""
     native_ids: tuple[str, ...]
-    """The WhatsApp ids of the messages that end with this question."""
+    """The WhatsApp ids of the texts of the replies that end with this question."""
     superseded_at: datetime | None = None
     """The time of the shop's next statement or question. A later answer must quote this one."""
 
@@ -62,6 +65,8 @@ class PendingRecap(SentQuestion):
     """The order note shown in the recap."""
     reply_id: ReplyId | None = None
     payment_method: PaymentMethod | None = None
+    shown_at: datetime | None = None
+    """The time of the recap itself, which a later question about it does not move."""
 
 
 def answered_question(
@@ -70,3 +75,9 @@ def answered_question(
     """Return the question to which the messages reply, whatever they say."""
     answered = (sent.question for sent in reversed(questions) if sent.is_answered_by(messages))
     return next(answered, None)
+
+
+def last_recap(questions: Sequence[SentQuestion], now: datetime) -> Question | None:
+    """Return the newest recap that the customer has received within `MAX_RECAP_AGE`."""
+    recent = (sent.question for sent in reversed(questions) if now - sent.at <= MAX_RECAP_AGE)
+    return next((question for question in recent if isinstance(question, Question)), None)

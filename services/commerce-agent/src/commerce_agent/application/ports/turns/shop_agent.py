@@ -158,6 +158,8 @@ class Turn:
     handles: tuple[AnyHandle, ...]
     asked: PendingRecap | None = None
     """The recap that a yes would confirm."""
+    last_recap: Question | None = None
+    """The recap that the customer has read last, also if the basket has changed since."""
     open_question: OpenQuestion | None = None
     """The question to which the unanswered messages reply."""
     now: datetime
@@ -399,6 +401,8 @@ class Draft:
     prompt_version: str = ""
     parting_words: str = field(default="", compare=False)
     """The blocks to send if this failure ends in a hand-over."""
+    has_agreed: bool = field(default=False, compare=False)
+    """The customer agreed to order, but the order is not placed."""
 
 
 @dataclass(frozen=True, slots=True)

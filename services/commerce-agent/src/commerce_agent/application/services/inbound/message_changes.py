@@ -18,6 +18,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
     reaction_from_json,
     reaction_to_json,
 )
+from commerce_agent.application.services.inbound.reactions import store_reaction
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.send_statuses import apply_receipt
 from commerce_agent.application.services.inbound.stop_requests import settle_waiting
@@ -112,7 +113,7 @@ class MessageChanges:
     async def react(
         self, uow: UnitOfWork, channel: Channel, event: ReactionEvent, addresses: tuple[str, ...]
     ) -> IngestResult:
-        """Store a reaction. It needs no reply."""
+        """Store a reaction. It needs a reply only if it answers a question."""
         now = await uow.now()
         body = reaction_to_json(event, min(event.sent_at or now, now))
         found = await _find_and_lock(uow, channel, event.target_id)
@@ -123,7 +124,8 @@ class MessageChanges:
         conversation, _ = found
         if not await _same_chat(uow, conversation, addresses):
             return ignored("other_chat")
-        if not await uow.messages.add(reaction_from_json(conversation, body)):
+        reaction = reaction_from_json(conversation, body)
+        if not await store_reaction(uow, conversation, reaction, self.buffer, now=now):
             return ignored("duplicate")
         return await _record_change(uow, conversation, "reaction", event.target_id, now)
 

@@ -101,7 +101,7 @@ def reaction_to_json(event: ReactionEvent, sent_at: datetime) -> dict[str, Any]:
 
 
 def reaction_from_json(conversation: Conversation, body: Mapping[str, Any]) -> NewMessage:
-    """Build the message row of a serialized reaction. Reactions need no reply."""
+    """Build the message row of a serialized reaction. It needs no reply."""
     own = body["from_me"]
     return NewMessage(
         id=MessageId(new_id()),

@@ -28,7 +28,6 @@ from commerce_agent.domain.services.orders.changes import is_copy
 from commerce_agent.domain.services.quiet_hours import AWAKE_FOR, after_quiet_hours
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
-from commerce_agent.domain.value_objects.questions import Question
 from shared.channels.attention import Attention
 from shared.channels.choices import MAX_BODY_LENGTH
 from shared.kernel.errors import Conflict, Invalid, NotFound
@@ -151,7 +150,7 @@ async def _send_recap(uow: UnitOfWork, conversation: Conversation, basket: Order
     start = ""
     if len(text) > MAX_BODY_LENGTH:  # the buttons then go with the line that asks
         start, _, text = text.rpartition("\n")
-    question = Question(order_id=basket.id, recap=shown.recap)
+    question = shown.question
     asking = MessagePart(body=text, choices=recap_buttons(question, language), question=question)
     reply_id = ReplyId(new_id())
     parts = [*text_parts(start), asking]

@@ -37,6 +37,7 @@ from commerce_agent.domain.entities.customer import require_real_customer
 from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.orders.recap_content import recap_content
 from commerce_agent.domain.services.payments.rules import PaymentOffer, switched_off
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import (
@@ -49,8 +50,10 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
+from commerce_agent.domain.value_objects.orders.recap_content import RecapContent
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.questions import Question
 from shared.kernel.cart import Cart
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -67,6 +70,22 @@ class OrderPreview:
     recap: Recap
     repriced: tuple[PriceChange, ...] = field(default=())
     payment: PaymentOffer | None = None
+
+    @property
+    def is_method_refused(self) -> bool:
+        return self.payment is not None and self.payment.refused is not None
+
+    @property
+    def question(self) -> Question:
+        """The question whether to place it."""
+        order = self.order
+        is_voucher_refused = order.adjustments.voucher is not None and not order.used_voucher
+        return Question(
+            order_id=order.id,
+            recap=self.recap,
+            content=recap_content(order),
+            has_refusal=self.is_method_refused or is_voucher_refused,
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -315,6 +334,24 @@ class OrderService:
             preview = await preview_order(uow, await uow.orders.get(order_id))
             await uow.commit(journal_step_for(effect, preview))
         return preview
+
+    async def renew_recap(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        agreed: RecapContent,
+        *,
+        effect: Effect[OrderPreview],
+    ) -> Recap | None:
+        """Do as `show`, and return the new recap if a yes to ``agreed`` holds for it.
+
+        The effect is committed only if it does not, because the customer must then be asked.
+        """
+        async with self.uow(tenant_id, effect) as uow:
+            preview = await preview_order(uow, await uow.orders.get(order_id))
+            holds = agreed.covers(recap_content(preview.order)) and not preview.is_method_refused
+            await uow.commit(None if holds else journal_step_for(effect, preview))
+        return preview.recap if holds else None
 
     async def confirm(
         self,

@@ -27,7 +27,7 @@ from commerce_agent.domain.entities.order import CancellationRequest, Order, Rec
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
-from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import hold_for, hold_until_pick_up
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
 from commerce_agent.domain.value_objects.orders.selling import Recap
@@ -64,6 +64,8 @@ async def confirm_order(
     replaced = await find_replaced(uow, order)
     await _require_confirmable(uow, tenant, order, replaced, in_chat=in_chat)
     hold = hold_for(tenant, order, at, scheduled_for)
+    if in_chat:
+        hold = max(hold, hold_until_pick_up(tenant, order, at, scheduled_for))
     number = await allocate_number(uow, tenant, order, at=at)
 
     carried: list[tuple[Payment, int]] = []

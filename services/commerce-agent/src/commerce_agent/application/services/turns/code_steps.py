@@ -96,9 +96,7 @@ def is_answered_by_block(steps: Sequence[JournalStep], *, has_returns: bool = Fa
     )
     if since_yes:
         # after a reply was taken back, the newer message may precede the yes in the journal
-        return not any(each.heard or each.discarded for each in since_yes) and all(
-            each.done and all(done.blocks for done in each.done.values()) for each in since_yes
-        )
+        return view.are_told_by_blocks(since_yes)
     messages = view.customer_messages(steps)
     only_proofs = all(each.content_type == PAYMENT_PROOF and not each.words for each in messages)
     return only_proofs and not has_returns and any(each.is_owed for each in view.blocks(steps))

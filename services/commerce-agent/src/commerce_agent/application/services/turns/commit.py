@@ -142,6 +142,10 @@ async def _queue_reply(
         conversation, parts, kind=SendKind.AI, reply_id=reply_id, turn_id=context.turn_id
     )
     await _link_recaps(uow, draft, reply_id)
+    asks_to_order = any(isinstance(part.question, Question) for part in parts)
+    conversation.follow_agreement(
+        is_new=draft.has_agreed, is_asked=asks_to_order, at=commit_context.now
+    )
     await uow.turns.end(
         context.turn_id,
         TurnOutcome.REPLIED,

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from commerce_agent.application.ports.conversations.message_store import PendingMessage
-from commerce_agent.application.ports.turns.sent_questions import answered_question
+from commerce_agent.application.ports.turns.sent_questions import answered_question, last_recap
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     Draft,
@@ -198,6 +198,8 @@ def _message_step(message: PendingMessage) -> CustomerMessageStep:
     # staff get a product's photo too if no model could look at it, but it asks about the product
     is_proof = is_payment_proof(message.content) and not shows
     content_type = PAYMENT_PROOF if is_proof else message.content_type
+    if content_type == "reaction":  # one waits only if it is on a question, which it then answers
+        content_type = "text"
     # Code reads an answer only from a text, and an edit answers no question that came later.
     if content_type == "text" and is_edit(message.content):
         step_type = EDIT
@@ -272,6 +274,7 @@ def _build_turn(
         history=history,
         handles=snapshot.handles,
         asked=snapshot.asked,
+        last_recap=last_recap(snapshot.questions, snapshot.now),
         open_question=open_question,
         now=snapshot.now,
         deadline=left,

@@ -171,11 +171,26 @@ def has_placed(exchange: Exchange) -> bool:
     return PAY not in asked and ConversationState.PAYMENT in placed
 
 
+def is_placed(done: ToolResultStep) -> bool:
+    return done.request.name == CONFIRM and done.state in (
+        ConversationState.PAYMENT,
+        ConversationState.COMPLETED,
+    )
+
+
+def are_told_by_blocks(later: Sequence[Exchange]) -> bool:
+    """Check that each of their calls has a block, and the customer has not written since."""
+    return not any(each.heard or each.discarded for each in later) and all(
+        each.done and all(done.blocks for done in each.done.values()) for each in later
+    )
+
+
 def prepared_reply(exchange: Exchange) -> str:
     """Return the reply that came with the last tool call, if it is still valid.
 
     It was written before the results, so it holds only if every call succeeded and has a block or
     an image to send, the check has not rejected it, and the customer has not written since.
+    An empty one sends a question of code's, such as a recap, alone.
     """
     calls = exchange.spoken.tool_calls
     is_open = not (exchange.heard or exchange.checked or exchange.discarded)
@@ -184,7 +199,10 @@ def prepared_reply(exchange: Exchange) -> str:
         (done.images or any(each.is_owed for each in done.blocks)) and not done.error
         for done in exchange.done.values()
     )
-    return reply.strip() if isinstance(reply, str) and has_succeeded else ""
+    if not (isinstance(reply, str) and has_succeeded):
+        return ""
+    asking = (block.mark for block in blocks(list(exchange.done.values())) if block.question)
+    return reply.strip() or next(asking, "")
 
 
 def repairs_since_last_message(steps: Sequence[JournalStep]) -> int:

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from commerce_agent.application.agent_tools.confirmation import has_staff_written_since
 from commerce_agent.application.ports.conversations.send_store import MessagePart
 from commerce_agent.application.ports.turns.shop_agent import Block, Turn
 from commerce_agent.domain.services.intents.shop_questions import asks_something_else, asks_to_order
@@ -20,9 +19,7 @@ def with_open_question(
         question = next(block.question for block in asking if _last_line(block) == line)
         is_last = len(asking) == 1 and not asks_something_else(text.partition(line)[2])
         position = max((at for at, part in enumerate(parts) if line in part.body), default=0)
-    elif (
-        turn.asked and asks_to_order(text) and not has_staff_written_since(turn.asked, turn.history)
-    ):
+    elif turn.asked and asks_to_order(text):
         question = turn.asked.question
         is_last = True
         position = max((at for at, part in enumerate(parts) if asks_to_order(part.body)), default=0)

@@ -23,7 +23,12 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ModelResponseStep,
 )
 from commerce_agent.application.ports.turns.tool_names import CANCEL, CONFIRM, HAND_OVER
-from commerce_agent.application.services.turns import code_steps, region_answer, restore_review
+from commerce_agent.application.services.turns import (
+    code_steps,
+    recap_answer,
+    region_answer,
+    restore_review,
+)
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.application.services.turns.silence import allowed_silence
 from commerce_agent.application.services.turns.situation import Situation
@@ -90,6 +95,10 @@ def _check_waiting_draft(now: Situation) -> Action | None:
 def _place_order_on_yes(now: Situation) -> Action | None:
     is_yes = agreed_recap(now.turn, now.messages) or seems_to_confirm(now.turn.asked, now.messages)
     return code_steps.CONFIRM_STEP if is_yes and not now.has_called(CONFIRM) else None
+
+
+def _place_changed_order_on_yes(now: Situation) -> Action | None:
+    return recap_answer.confirm_changed_step(now)
 
 
 def _cancel_on_yes(now: Situation) -> Action | None:
@@ -171,7 +180,7 @@ def _send_blocks_alone(now: Situation) -> Action | None:
         return None  # the model starts the further order
     has_returns = now.turn.background.has_returns
     is_answered = code_steps.is_answered_by_block(now.steps, has_returns=has_returns)
-    return now.draft("") if is_answered else None
+    return now.draft("") if is_answered or recap_answer.needs_no_words(now) else None
 
 
 def _answer_tap(now: Situation) -> Action | None:
@@ -237,6 +246,7 @@ POLICY: Final[tuple[Callable[[Situation], Action | None], ...]] = (
     _take_chosen_region,
     _cancel_on_yes,
     _place_order_on_yes,
+    _place_changed_order_on_yes,
     _say_how_to_pay,
     _check_reply_of_call,
     # drafts that cannot be sent

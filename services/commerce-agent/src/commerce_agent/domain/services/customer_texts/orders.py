@@ -26,6 +26,7 @@ from commerce_agent.domain.services.customer_texts.prices import lower_price_tex
 from commerce_agent.domain.services.customer_texts.proofs import placed_line
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
+from commerce_agent.domain.services.orders.recap_content import recap_content
 from commerce_agent.domain.services.payments.deposits import dues_of
 from commerce_agent.domain.services.payments.rules import PaymentOffer
 from commerce_agent.domain.services.pricing import Charge, ChargeKind, sum_of
@@ -33,18 +34,22 @@ from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.catalogue.options import options_text
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.recap_content import RecapContent
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.replies import Question
 from shared.channels.choices import Choice, Choices
 from shared.kernel.money import Money
 
 _MAX_RECEIPT_LINES_LENGTH: Final = 2500
+_MAX_CHANGED_ITEMS: Final = 4
 _SENT: Final = (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED)
 _TEXTS: Final = {
     "id": {
         "basket": "🛒 *Keranjang*",
         "basket_empty": "🛒 Keranjang kosong.",
         "recap": "🧾 *Ringkasan pesanan*",
+        "changed": "🧾 *Perubahan:* {changes}",
+        "removed": "tanpa {name}",
         "subtotal": "Subtotal: {amount}",
         "total": "*Total: {amount}*",
         "included": "Sudah termasuk {charge}",
@@ -92,6 +97,8 @@ _TEXTS: Final = {
         "basket": "🛒 *Your basket*",
         "basket_empty": "🛒 Your basket is empty.",
         "recap": "🧾 *Your order*",
+        "changed": "🧾 *Changed:* {changes}",
+        "removed": "without {name}",
         "subtotal": "Subtotal: {amount}",
         "total": "*Total: {amount}*",
         "included": "Includes {charge}",
@@ -201,10 +208,13 @@ def recap_text(
     repriced: Sequence[PriceChange],
     language: str,
     payment: PaymentOffer | None = None,
+    *,
+    since: RecapContent | None = None,
 ) -> str:
     """Format the recap and the request to confirm it. Call it after `Order.show`.
 
     It has at most seven lines beside its items. Only warnings about this showing come on top.
+    ``since`` is the recap that the customer has read. A small change to it takes one line.
     """
     assert order.shown is not None
     words = _words(language)
@@ -222,9 +232,40 @@ def recap_text(
         warnings.append(refusal_text(payment, order.currency, language))
         others = other_methods_text(payment, order.currency, language)
 
-    head = _one_line(words["recap"], *_replaces(order, language))
-    recap = "\n".join((head, *_bill(order, language, others), words["ask"]))
+    changes = changes_text(order, since, language) if since else ""
+    if changes:
+        head = words["changed"].format(changes=changes)
+        recap = _one_line(head, _total(order, language), others, words["ask"])
+    else:
+        head = _one_line(words["recap"], *_replaces(order, language))
+        recap = "\n".join((head, *_bill(order, language, others), words["ask"]))
     return "\n\n".join(filter(None, ("\n".join(filter(None, warnings)), recap)))
+
+
+def changes_text(order: Order, before: RecapContent, language: str) -> str:
+    """Format what differs from an earlier recap. Empty if nothing does, or a line cannot say it."""
+    now = recap_content(order)
+    changed = [line for line in now.lines if line not in before.lines]
+    kept_ids = {line.id for line in now.lines}
+    removed = [line.name for line in before.lines if line.id not in kept_ids]
+    if len(changed) + len(removed) > _MAX_CHANGED_ITEMS:
+        return ""
+    # Only options or a note tell lines of one name apart.
+    names = [line.name for line in now.lines]
+    if not all(removed) or any(name in names for name in removed):
+        return ""
+
+    parts = [_words(language)["removed"].format(name=name) for name in removed]
+    parts += [_item(order.line(line.id), language) for line in changed]
+    if now.hand_over != before.hand_over:
+        parts += [_place_and_time(order, language), *_replaces(order, language)]
+    if now.details != before.details:
+        parts.append(_details(order, language))
+    if now.payment_method != before.payment_method:
+        parts.append(_payment(order, language))
+    if not all(parts):  # a detail was taken out
+        return ""
+    return _one_line(*parts, _fees(order, language) if now.charges != before.charges else "")
 
 
 def placed_text(
@@ -369,21 +410,40 @@ def clock_text(moment: datetime, *, timezone: str, now: datetime) -> str:
 
 def _bill(order: Order, language: str, other_methods: str = "") -> Iterator[str]:
     """Yield the items, then one line each for fees, total, place, people and payment."""
-    words = _words(language)
-    total = words["total"].format(amount=format_money(order.total, language))
-    people = people_lines(order.delivery, language) if order.delivery else ()
-    method = method_line(order.payment_method, language) if order.payment_method else ""
-    agreed = order.adjustments.shipping_fee
-    waived = words["free_shipping"] if agreed and not (agreed.amount or order.is_pick_up) else ""
     summary = (
-        _one_line(*_charges(order, order.charges, language), waived),
-        _one_line(total, *_included(order, language), *_dues(order, language)),
-        _one_line(*_hand_over(order, language), *ready_lines(order, language)),
-        _one_line(*people, order.note and words["note"].format(note=order.note)),
-        ". ".join(filter(None, (method, other_methods))),
+        _fees(order, language),
+        _total(order, language),
+        _place_and_time(order, language),
+        _details(order, language),
+        ". ".join(filter(None, (_payment(order, language), other_methods))),
     )
     yield from _lines(order.lines, language)
     yield from filter(None, summary)
+
+
+def _fees(order: Order, language: str) -> str:
+    agreed = order.adjustments.shipping_fee
+    is_waived = agreed and not (agreed.amount or order.is_pick_up)
+    waived = _words(language)["free_shipping"] if is_waived else ""
+    return _one_line(*_charges(order, order.charges, language), waived)
+
+
+def _total(order: Order, language: str) -> str:
+    total = _words(language)["total"].format(amount=format_money(order.total, language))
+    return _one_line(total, *_included(order, language), *_dues(order, language))
+
+
+def _place_and_time(order: Order, language: str) -> str:
+    return _one_line(*_hand_over(order, language), *ready_lines(order, language))
+
+
+def _details(order: Order, language: str) -> str:
+    people = people_lines(order.delivery, language) if order.delivery else ()
+    return _one_line(*people, order.note and _words(language)["note"].format(note=order.note))
+
+
+def _payment(order: Order, language: str) -> str:
+    return method_line(order.payment_method, language) if order.payment_method else ""
 
 
 def _totals(order: Order, language: str) -> Iterator[str]:
@@ -429,16 +489,19 @@ def _charges(order: Order, charges: Iterable[Charge], language: str) -> Iterator
 
 def _lines(lines: Sequence[OrderLine], language: str) -> Iterator[str]:
     for position, line in enumerate(lines, start=1):
-        amount = format_money(line.amount, language)
-        parts = [f"{position}. {line.name} × {line.quantity} – {amount}"]
-        if line.saving:
-            parts.append(lower_price_text(line, language))
-        if line.options:
-            extra = f" (+{format_money(line.surcharge, language)})" if line.surcharge.amount else ""
-            parts.append(f"{options_text(line.options)}{extra}")
-        if line.note:
-            parts.append(_words(language)["note"].format(note=line.note))
-        yield _one_line(*parts)
+        yield f"{position}. {_item(line, language)}"
+
+
+def _item(line: OrderLine, language: str) -> str:
+    parts = [f"{line.name} × {line.quantity} – {format_money(line.amount, language)}"]
+    if line.saving:
+        parts.append(lower_price_text(line, language))
+    if line.options:
+        extra = f" (+{format_money(line.surcharge, language)})" if line.surcharge.amount else ""
+        parts.append(f"{options_text(line.options)}{extra}")
+    if line.note:
+        parts.append(_words(language)["note"].format(note=line.note))
+    return _one_line(*parts)
 
 
 def _hand_over(order: Order, language: str) -> Iterator[str]:

@@ -5,8 +5,10 @@ from typing import Final
 
 from commerce_agent.domain.services.delivery.schedule import is_only_time
 from commerce_agent.domain.services.intents.order_confirmation import (
+    ASSENT,
     agrees,
     is_plain_yes,
+    plain_words,
     without_yes,
 )
 from commerce_agent.domain.services.reply_check.visible_text import visible_text
@@ -27,6 +29,12 @@ def is_quote(quote: str, text: str) -> bool:
     quote, text = (visible_text(each).strip().lower() for each in (quote, text))
     words, whole = (" ".join(re.findall(r"[^\W_]+", each)) for each in (quote, text))
     return f" {words} " in f" {whole} " if words else bool(quote) and quote in text  # an emoji
+
+
+def opens_with_yes(text: str) -> bool:
+    """Check that the first clause is a yes to whatever was asked, as in "ya, tambah 2"."""
+    clause = _CLAUSE_END.split(visible_text(text).strip())[0]
+    return is_plain_yes(clause, "") and not ASSENT.isdisjoint(plain_words(clause))
 
 
 def time_and_name(text: str) -> list[str]:

@@ -75,6 +75,12 @@ def without_method(text: str, method: PaymentMethod | None) -> str:
     return _METHOD.sub(lambda match: " " if _is_same(match, method) else match[0], text)
 
 
+def before_method(text: str) -> str:
+    """Return the words before the first method that a text names; none if it names none."""
+    match = _METHOD.search(text)
+    return text[: match.start()] if match else ""
+
+
 def _wanted(words: str) -> tuple[PaymentMethod, ...]:
     """Return the meanings of the last name that is not refused: "jangan COD, transfer aja"."""
     for match in reversed(list(_METHOD.finditer(words))):

@@ -6,6 +6,7 @@ from typing import Final
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 
 _TIME_AFTER_OPENING: Final = timedelta(hours=2)
 """The longest time to pay that a moved deadline leaves after the shop opens."""
@@ -47,3 +48,18 @@ def hold_for(
     """
     start = order.reservation_start(at, scheduled_for)
     return payment_deadline(tenant, start, tenant.hold(order.payment_method)) - start
+
+
+def hold_until_pick_up(
+    tenant: Tenant, order: Order, at: datetime, scheduled_for: datetime | None
+) -> timedelta:
+    """Return the time until an agreed pick-up within a day, if the customer could pay cash then.
+
+    The shop would keep the goods that long for cash, so another way to pay must not lose them.
+    """
+    pick_up_at = scheduled_for or (order.delivery.scheduled_for if order.delivery else None)
+    takes_cash = PaymentMethod.CASH in tenant.payment_settings.methods
+    if pick_up_at is None or not (order.is_pick_up and takes_cash) or order.deposit:
+        return timedelta(0)
+    wait = pick_up_at - order.reservation_start(at, scheduled_for)
+    return wait if wait <= timedelta(days=1) else timedelta(0)

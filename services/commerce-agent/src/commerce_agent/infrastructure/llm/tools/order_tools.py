@@ -103,6 +103,9 @@ class OrderFields(BasketChange):
 
 class QuoteTotal(OrderFields):
     more_follows: Annotated[bool, Field(description="They want a further, separate order")] = False
+    agreed: Annotated[bool, Field(description="They said yes to the recap, with this change")] = (
+        False
+    )
 
 
 class ChangeOrder(OrderFields):
@@ -165,19 +168,20 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=QuoteTotal)
     async def quote_total(
-        context: AgentContext, more_follows: bool = False, **fields: Any
+        context: AgentContext, more_follows: bool = False, agreed: bool = False, **fields: Any
     ) -> ToolOutcome | None:
         """Change the basket and show its recap. Give only what is new, in their words. In items,
         quantity is the new total, 0 removes, and options and note replace the old."""
-        # A later turn reads ``more_follows`` from the journal.
+        # Code reads ``more_follows`` and ``agreed`` from the journal.
         return await executors[QUOTE_TOTAL](context, **wanted_fields(fields))
 
     @tool(args_schema=ConfirmOrder)
     async def confirm_order(
         context: AgentContext, consent: str | None = None, **note: str | None
     ) -> ToolOutcome | None:
-        """Place the order if their latest message agrees to the recap without doubt or change.
-        Quote it as consent. A block confirms it and says how to pay; `reply` may be empty."""
+        """Place the order if their latest message agrees to the recap, even hours later, or asks
+        where to pay. Quote it as consent. A block confirms it and says how to pay; `reply` may be
+        empty. For a yes with a change or another way to pay, call only quote_total."""
         return await executors[CONFIRM](context, consent=consent, **note)
 
     @tool(args_schema=OrderLookup)

@@ -17,6 +17,7 @@ from sqlalchemy import (
     or_,
     select,
     text,
+    tuple_,
     update,
 )
 from sqlalchemy.dialects.postgresql import JSONB, array, insert
@@ -363,6 +364,21 @@ class SqlMessageStore(TenantStore):
                 (_WAITING, literal(MessageResolution.REVOKED.value)), else_=messages.c.answered_how
             ),
         )
+
+    async def dismiss_replaced_reactions(self, conversation_id: ConversationId) -> bool:
+        later = messages.alias("later")
+        same = ("tenant_id", "conversation_id", "direction", "kind", "reply_to")
+        replacement = select(later.c.id).where(
+            *(later.c[name] == messages.c[name] for name in same),
+            tuple_(later.c.sent_at, later.c.id) > tuple_(messages.c.sent_at, messages.c.id),
+        )
+        result = await self._connection.execute(
+            update(messages)
+            .where(*self._of(conversation_id), _WAITING)
+            .where(messages.c.kind == "reaction", replacement.exists())
+            .values(answered_how=MessageResolution.NOTHING_TO_ANSWER.value)
+        )
+        return result.rowcount > 0
 
     async def dismiss(self, message_id: MessageId) -> None:
         await self._update(message_id, answered_how=MessageResolution.NOTHING_TO_ANSWER.value)

@@ -108,6 +108,18 @@ _UNANNOUNCED = text(
     ORDER BY o.confirmed_at
     """
 )
+_ASKS_OPEN_QUESTION = text(
+    """
+    SELECT true FROM sends s
+    JOIN sends asking ON asking.tenant_id = s.tenant_id AND asking.reply_id = s.reply_id
+    WHERE s.tenant_id = :tenant AND s.conversation_id = :conversation AND s.native_id = :native
+      AND CASE asking.question ->> 'kind'
+          WHEN 'recap' THEN CAST(asking.question ->> 'order_id' AS uuid) IN (
+              SELECT id FROM orders
+              WHERE tenant_id = :tenant AND customer_id = :customer AND status = 'draft')
+          ELSE asking.question IS NOT NULL AND asking.seq = :last END
+    """
+)
 _TAKE_BACK = text("SELECT take_back_reply(:tenant, :conversation, :reply)")
 
 
@@ -281,6 +293,16 @@ class SqlSendStore:
             "code": status.error_code,
             "detail": status.error_detail,
         }
+
+    async def asks_open_question(self, conversation: Conversation, native_id: str) -> bool:
+        values = {
+            "tenant": self._tenant_id,
+            "conversation": conversation.id,
+            "customer": conversation.customer_id,
+            "last": conversation.out_seq,
+            "native": native_id,
+        }
+        return bool(await self._connection.scalar(_ASKS_OPEN_QUESTION, values))
 
     async def find_last_choices(self, conversation_id: ConversationId) -> Choices | None:
         stored = await self._connection.scalar(

@@ -41,7 +41,11 @@ from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, no
 from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL, MET_SILENCE_SQL
 from commerce_agent.infrastructure.persistence.turns.questions import MESSAGE_ORDER_SQL
 from commerce_agent.infrastructure.persistence.turns.step_outcomes import outcome_of
-from commerce_agent.infrastructure.persistence.work.chats import AWAITS_ANSWER, needs_person
+from commerce_agent.infrastructure.persistence.work.chats import (
+    AWAITS_ANSWER,
+    is_agreed_order_due,
+    needs_person,
+)
 from shared.channels.attention import Attention
 from shared.channels.errors import SendHeld
 from shared.kernel.ids import ConversationId, TenantId
@@ -122,6 +126,7 @@ _CONVERSATIONS = f"""
            c.team, c.snoozed_until, c.ai_returns_at, k.blocked AS customer_blocked,
            c.needs_person, c.channel_id IN ({TEST_CHANNELS}) AS is_test,
            CASE WHEN {AWAITS_ANSWER} THEN c.promised_at END AS promised_at,
+           {is_agreed_order_due("c")} AS has_agreed_order,
            coalesce(starts_with(c.owner_reason, '{HANDED_OVER}')
                     AND c.owner_since > coalesce(c.attended_at, '-infinity'), false)
                AS is_hand_over_unanswered,

@@ -35,7 +35,8 @@ WhatsApp timestamps have whole seconds, so the arrival time decides within that 
 """
 
 _SENT_REPLY: Final = """
-    SELECT max(s.ended_at) AS at, max(s.seq) AS seq, count(s.question) AS questions
+    SELECT max(s.ended_at) AS at, max(s.seq) AS seq, count(s.question) AS questions,
+           array_agg(s.native_id) FILTER (WHERE s.media IS NULL) AS text_ids
     FROM sends s
     WHERE s.tenant_id = c.tenant_id AND s.reply_id = {reply} AND s.conversation_id = c.id
     HAVING bool_and(s.state = 'sent')
@@ -56,6 +57,7 @@ wrote in between.
 """
 QUESTIONS_SQL: Final = f"""
     SELECT jsonb_agg(jsonb_build_object('question', asking.question, 'native_id', asking.native_id,
+                                        'text_ids', reply.text_ids,
                                         'at', reply.at, 'followed_at', {_FOLLOWED_AT})
                      ORDER BY asking.seq)
     FROM (SELECT seq, reply_id, native_id, question FROM sends
@@ -69,7 +71,7 @@ PENDING_RECAP_SQL: Final = f"""
     SELECT jsonb_build_object(
         'order', o.id, 'digest', o.shown_digest, 'reply', o.asked_in, 'note', o.note,
         'delivery', o.delivery->>'method', 'address', o.delivery->>'address',
-        'payment', o.payment_method, 'at', reply.at,
+        'payment', o.payment_method, 'at', reply.at, 'shown_at', o.shown_at,
         'unstored', CASE WHEN reply.questions = 0 THEN (
             SELECT jsonb_build_object('native_id', b.native_id, 'body', b.body,
                                       'followed_at', {_FOLLOWED_AT})
@@ -122,6 +124,7 @@ def to_pending_recap(row: Mapping[str, Any], questions: Sequence[SentQuestion]) 
         note=row["note"],
         reply_id=ReplyId(UUID(row["reply"])),
         payment_method=PaymentMethod(row["payment"]) if row["payment"] else None,
+        shown_at=datetime.fromisoformat(row["shown_at"]),
     )
     if unstored := row["unstored"]:
         after_recap = unstored["body"].rpartition(f"*{question.recap.code}*")[2]
@@ -142,5 +145,6 @@ def _sent(
     if not is_last:
         return SentQuestion(question=question, at=at, native_ids=(), superseded_at=at)
     followed_at = row["followed_at"] and datetime.fromisoformat(row["followed_at"])
-    native_ids = (row["native_id"],) if row["native_id"] else ()
+    parts = dict.fromkeys((row["native_id"], *(row.get("text_ids") or ())))  # a long recap is split
+    native_ids = tuple(filter(None, parts))
     return SentQuestion(question=question, at=at, native_ids=native_ids, superseded_at=followed_at)

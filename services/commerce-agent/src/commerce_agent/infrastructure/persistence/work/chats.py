@@ -6,7 +6,11 @@
 from typing import Final
 
 from commerce_agent.infrastructure.persistence.orders.tables import HAS_WAITING_DEAL
-from commerce_agent.infrastructure.persistence.tables import IS_PROMISED_SQL, NEEDS_PERSON_SQL
+from commerce_agent.infrastructure.persistence.tables import (
+    HAS_AGREED_SQL,
+    IS_PROMISED_SQL,
+    NEEDS_PERSON_SQL,
+)
 from shared.channels.attention import Attention
 
 # ruff: noqa: S608 - the conditions are built from constants
@@ -16,6 +20,7 @@ AWAITS_REPLY: Final = f"""({NEEDS_PERSON_SQL}
     AND (attention IS DISTINCT FROM ARRAY['{Attention.DEAL_WAITING}']
          OR waiting_since IS NOT NULL AND (owner <> 'ai' OR trouble IS NOT NULL)))"""
 AWAITS_ANSWER: Final = f"({IS_PROMISED_SQL})"
+AGREED_ORDER_DUE_AT: Final = "agreed_at + interval '10 minutes'"
 
 
 def has_deal(chat: str) -> str:
@@ -27,5 +32,17 @@ def has_deal(chat: str) -> str:
         FROM orders basket WHERE basket.tenant_id = :tenant AND {HAS_WAITING_DEAL})))"""
 
 
+def has_agreed_order(chat: str) -> str:
+    """Match a chat whose customer has agreed to order, while the basket is still not placed."""
+    return f"""({HAS_AGREED_SQL} AND agreed_at >= coalesce(attended_at, agreed_at) AND (
+        SELECT count(*) > 0 FROM orders basket
+        WHERE basket.tenant_id = :tenant AND basket.customer_id = {chat}.customer_id
+          AND basket.status = 'draft' AND basket.created_at <= {chat}.agreed_at))"""
+
+
+def is_agreed_order_due(chat: str) -> str:
+    return f"({has_agreed_order(chat)} AND {AGREED_ORDER_DUE_AT} <= platform_now())"
+
+
 def needs_person(chat: str) -> str:
-    return f"({AWAITS_REPLY} OR {AWAITS_ANSWER} OR {has_deal(chat)})"
+    return f"({AWAITS_REPLY} OR {AWAITS_ANSWER} OR {has_deal(chat)} OR {is_agreed_order_due(chat)})"

@@ -78,8 +78,10 @@ from commerce_agent.infrastructure.persistence.returns.tables import WAITS_FOR_S
 from commerce_agent.infrastructure.persistence.tables import conversations
 from commerce_agent.infrastructure.persistence.tickets.tables import ticket_events, tickets
 from commerce_agent.infrastructure.persistence.work.chats import (
+    AGREED_ORDER_DUE_AT,
     AWAITS_ANSWER,
     AWAITS_REPLY,
+    has_agreed_order,
     has_deal,
 )
 from commerce_agent.infrastructure.persistence.work.model import (
@@ -110,12 +112,17 @@ def _of_order(table: Any, column: ColumnElement[Any]) -> ColumnElement[Any]:
 
 
 def _chats(
-    condition: str, opened_at: ColumnElement[Any], alerts: Alerts | ColumnElement[str]
+    condition: str,
+    opened_at: ColumnElement[Any],
+    alerts: Alerts | ColumnElement[str],
+    *,
+    due_at: ColumnElement[Any] | None = None,
 ) -> Select[*tuple[Any, ...]]:
     return items_of(
         conversations,
         _sql(condition),
         opened_at=opened_at,
+        due_at=due_at,
         is_test=conversations.c.channel_id.in_(text(TEST_CHANNELS).columns(channels.c.id)),
         alerts=alerts,
         conversation_id=conversations.c.id,
@@ -197,6 +204,27 @@ DEALS: Final = WorkKind(
     item_url="/console/inbox/{id}",
     badge="inbox",
     working_time=lambda _: timedelta(minutes=15),
+    needs_chats=True,
+)
+
+AGREED_ORDERS: Final = WorkKind(
+    name="agreed_orders",
+    items=_chats(
+        f"{has_agreed_order('conversations')}"
+        f" AND NOT ({AWAITS_REPLY} OR {AWAITS_ANSWER} OR {_HAS_DEAL})",
+        conversations.c.agreed_at,
+        Alerts.OVERDUE,
+        due_at=literal_column(AGREED_ORDER_DUE_AT),
+    ),
+    english=Wording("Agreed, but not ordered", "They said yes, and left the last question open."),
+    indonesian=Wording(
+        "Sudah setuju, belum jadi pesanan", "Pelanggan belum menjawab pertanyaan terakhir."
+    ),
+    icon="orders",
+    item_url="/console/inbox/{id}",
+    list_url=_NEEDS_PERSON_TAB,
+    badge="inbox",
+    is_scheduled=True,
     needs_chats=True,
 )
 
@@ -576,7 +604,8 @@ CASH: Final = WorkKind(
 )
 
 KINDS: Final = (
-    *(MODEL_FAILURES, CHATS, ANSWERS, DEALS, PROOFS, TRANSFERS, REQUESTS, FAILED_BOOKINGS, PARCELS),
-    *(PICK_UPS, RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS, TICKETS, LATER_ORDERS, CASH),
+    *(MODEL_FAILURES, CHATS, ANSWERS, DEALS, AGREED_ORDERS, PROOFS, TRANSFERS, REQUESTS),
+    *(FAILED_BOOKINGS, PARCELS, PICK_UPS, RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS, TICKETS),
+    *(LATER_ORDERS, CASH),
 )
 """In the order of Home."""

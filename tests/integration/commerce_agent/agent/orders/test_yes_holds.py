@@ -1,0 +1,257 @@
+"""A yes holds while the goods, the place and the time are the same, and the total is no higher."""
+
+import json
+from datetime import timedelta
+from functools import partial
+
+import pytest
+
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from commerce_agent.infrastructure.persistence.work.kinds import AGREED_ORDERS
+from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
+from tests.support.commerce.consent import chat as chat
+from tests.support.commerce.consent import consent
+from tests.support.commerce.payments.settings import offer_every_method
+from tests.support.commerce.sales import ADD, SEARCH, order
+from tests.support.fakes.scripted_model import asks, says
+
+YES = '{"consent": "yes"}'
+NO = '{"consent": "no"}'
+THREE = [{"product": "p1a", "quantity": 3}]
+HOME = {"delivery": "shipping", "address": "Jl. Braga 10, Bandung"}
+
+
+def quote(**fields):
+    return ("quote_total", {"reply": "[[order]]"} | fields)
+
+
+async def recap(chat, **fields):
+    env = chat.chat_env
+    await offer_every_method(partial(SqlUnitOfWork, env.work.database), env.tenant)
+    call = quote(**{"delivery": "pick_up", "payment": "qris"} | fields)
+    return await chat.say("2 es kopi, Jl. Braga 10, Bandung", asks(SEARCH), asks(ADD, call))
+
+
+async def in_hours(chat, hours):
+    now = await chat.chat_env.db.fetchval("SELECT platform_now()")
+    return now.replace(minute=0, second=0, microsecond=0) + timedelta(hours=hours)
+
+
+async def open_work(chat):
+    env = chat.chat_env
+    counts = await SqlOpenWork(env.work.database).count(env.tenant, AGREED_ORDERS)
+    return counts[AGREED_ORDERS]
+
+
+def last_check(chat):
+    return json.loads(chat.model.checks[-1][1].text)
+
+
+@pytest.mark.parametrize("reply", ["", "[[order]]"])
+async def test_a_recap_without_words_is_sent_alone_and_unchecked(chat, reply):
+    text = await recap(chat, reply=reply)
+    assert text.startswith("🧾 *Ringkasan")
+    assert (len(chat.model.calls), chat.model.checks) == (2, [])
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("then", [(), [("confirm_order", {"reply": ""})]])
+async def test_a_yes_with_an_offered_way_to_pay_places_the_order(chat, then):
+    await recap(chat)
+    chat.model.verdicts(YES)
+
+    reply = await chat.say("iyaa\notw\nbayar disana ya", asks(quote(payment="cash"), *then))
+
+    placed = await order(chat.chat_env)
+    assert (placed["status"], placed["payment_method"]) == ("confirmed", "cash")
+    assert reply.startswith("✅")
+    assert "🧾" not in reply
+    assert last_check(chat)["changed"] == "Cara bayar: tunai saat ambil"
+
+
+async def test_a_question_beside_such_a_yes_is_still_answered(chat):
+    await recap(chat)
+    chat.model.verdicts(YES)
+    call = asks(quote(payment="cash", reply="Manis, Kak."))
+    reply = await chat.say("ya bayar disana, manis kan?", call, says("Manis, Kak."))
+    assert reply.startswith("Manis, Kak.\n\n✅")
+
+
+@pytest.mark.parametrize(
+    ("text", "status"),
+    [
+        ("ya, bayar di toko", "confirmed"),
+        ("oke cash aja", "confirmed"),
+        ("boleh cash", "draft"),
+        ("cash ya", "draft"),
+        ("ya, bayar disana", "draft"),
+        ("ya, jam 4", "draft"),
+    ],
+)
+async def test_without_a_verdict_only_a_plain_yes_before_the_method_holds(chat, text, status):
+    await recap(chat)
+    await chat.say(text, asks(quote(payment="cash")))
+    assert await chat.status() == status
+
+
+async def test_a_way_to_pay_without_a_yes_is_asked_about_in_one_line(chat):
+    await recap(chat)
+    chat.model.verdicts(NO)
+
+    line = await chat.say("kalo bayar disana gimana", asks(quote(payment="cash")))
+
+    assert line.startswith("🧾 *Perubahan:* Cara bayar: tunai saat ambil · *Total: Rp50.000*")
+    await chat.wait(minutes=11)
+    assert (await chat.status(), await open_work(chat)) == ("draft", 0)
+
+
+@pytest.mark.parametrize(
+    ("change", "told"),
+    [
+        ({"payment": "cod"}, "Rp2.000 · *Total: Rp52.000*"),
+        ({"items": THREE}, "× 3 – Rp75.000 · *Total: Rp75.000*"),
+        ({"items": [{"product": "p1a", "quantity": 1}]}, "× 1 – Rp25.000"),
+        ({"delivery": "pick_up"}, "Diambil di toko · *Total: Rp50.000*"),
+    ],
+)
+async def test_other_goods_another_place_or_a_higher_total_need_another_yes(chat, change, told):
+    await recap(chat, **HOME)
+    chat.model.verdicts(YES)
+
+    calls = asks(quote(**change), ("confirm_order", {}))
+    line = await chat.say("ya, tapi diubah", calls, says("[[order]]"))
+
+    assert (await chat.status(), told in line, "\n" in line) == ("draft", True, False), line
+    await chat.say("ya")
+    assert await chat.status() == "confirmed"
+
+
+async def test_a_yes_with_a_way_to_pay_that_the_order_cannot_have_places_nothing(chat):
+    await recap(chat, **HOME, payment="link", items=[{"product": "p1a", "quantity": 9}])
+    chat.model.verdicts(YES)
+    reply = await chat.say("ya, bayar pas nyampe", asks(quote(payment="cod")))
+    assert (await chat.status(), "tidak bisa dibayar dengan COD" in reply) == ("draft", True)
+
+
+@pytest.mark.parametrize(
+    ("text", "answers"),
+    [
+        ("ya", []),
+        ("jadi ko yg kmrn", [asks(("confirm_order", {"reply": ""}))]),
+        ("jadi ko yg kmrn", [asks(quote())]),
+    ],
+)
+async def test_next_mornings_yes_holds_if_the_checking_model_agrees(chat, text, answers):
+    await recap(chat)
+    await chat.wait(hours=14)
+    chat.model.verdicts(YES)
+    await chat.say(text, *answers)
+    assert (await chat.status(), last_check(chat)["delay"]) == ("confirmed", "about 14 h")
+
+
+@pytest.mark.parametrize(("minutes", "verdicts"), [(31, ["?"]), (24 * 60 + 1, [YES])])
+async def test_a_late_yes_without_a_verdict_or_after_a_day_is_asked_again(chat, minutes, verdicts):
+    await recap(chat)
+    await chat.wait(minutes=minutes)
+    chat.model.verdicts(*verdicts)
+    assert "Ringkasan" in await chat.say("ya")
+    assert await chat.status() == "draft"
+    await chat.say("ya")
+    assert await chat.status() == "confirmed"
+
+
+@pytest.mark.parametrize(("price", "status"), [(24_000, "confirmed"), (26_000, "draft")])
+async def test_prices_are_checked_again(chat, price, status):
+    await recap(chat)
+    await chat.wait(hours=2)
+    await chat.chat_env.db.execute("UPDATE variants SET price = $1", price)
+    chat.model.verdicts(YES)
+    reply = await chat.say("ya")
+    assert (await chat.status(), f"Total: Rp{price // 500}.000" in reply) == (status, True)
+
+
+async def test_stock_is_checked_again(chat):
+    await recap(chat)
+    await chat.wait(hours=2)
+    await chat.chat_env.db.execute("UPDATE variants SET on_hand = 1")
+    chat.model.verdicts(YES)
+    await chat.say("ya", says("Maaf, Kak."))
+    assert (await chat.status(), chat.error["available"]) == ("draft", 1)
+
+
+async def test_a_yes_after_the_agreed_time_places_nothing(chat):
+    await recap(chat, time=(await in_hours(chat, 2)).isoformat())
+    await chat.wait(hours=3)
+    chat.model.verdicts(YES)
+    assert "🕒" in await chat.say("ya")
+    assert await chat.status() == "draft"
+
+
+async def test_an_unpaid_pick_up_is_kept_until_its_time(chat):
+    time = await in_hours(chat, 9)
+    await recap(chat, time=time.isoformat())
+    await chat.say("ya")
+    assert (await order(chat.chat_env))["expires_at"] == time
+
+
+async def test_a_yes_that_quotes_the_recap_does_not_hold_after_staff_wrote(chat):
+    env = chat.chat_env
+    await recap(chat)
+    where = (env.tenant, await env.conversation_id())
+    await env.people.send_as_staff(*where, "ganti L ya", actor="Ani")
+    await env.people.return_to_ai(*where, actor="Ani")
+    await chat.deliver()
+    assert "Ringkasan" in await chat.say("ya", quoting="OUT1")
+    assert await chat.status() == "draft"
+
+
+@pytest.mark.quick
+async def test_a_thumbs_up_on_the_recap_places_the_order_once(chat):
+    await recap(chat)
+    hooks = chat.chat_env.hooks
+    assert "✅" in await chat.send([hooks.reaction("OUT1", "👍🏽")])
+    assert await chat.send([hooks.reaction("OUT1"), hooks.reaction("OUT2")]) == ""
+
+
+async def test_other_reactions_place_nothing(chat):
+    await recap(chat)
+    react = chat.chat_env.hooks.reaction
+    assert await chat.send([react("OUT1", from_me=True)]) == ""
+    assert await chat.send([react("OUT1"), react("OUT1", "")]) == ""
+    assert await chat.send([react("OUT1", "👎")], says("Apa yang kurang pas?"))
+    assert await chat.send([react("OUT2")]) == ""
+
+    await chat.say("jadi 3", asks(quote(items=THREE)))
+    chat.model.verdicts(YES)
+    assert "Balas *YA*" in await chat.send([react("OUT1")], consent("👍"), says("[[order]]"))
+    assert await chat.status() == "draft"
+
+
+@pytest.mark.parametrize(("text", "agreed"), [("ya, jadi 3", False), ("hajar tp 3", True)])
+async def test_a_customer_who_agreed_and_fell_silent_is_open_work(chat, text, agreed):
+    await recap(chat)
+    await chat.say(text, asks(quote(items=THREE, agreed=agreed)))
+    assert await open_work(chat) == 0
+
+    await chat.say("udh jalan blm?", says("Belum, Kak. Lanjut pesan?"))
+    await chat.wait(minutes=11)
+    assert await open_work(chat) == 1
+
+    await chat.say("ya")
+    await chat.wait(minutes=11)
+    assert (await chat.status(), await open_work(chat)) == ("confirmed", 0)
+
+
+@pytest.mark.parametrize("end", ["waits", "staff"])
+async def test_that_work_ends_if_she_wants_to_wait_or_staff_reply(chat, end):
+    env = chat.chat_env
+    await recap(chat)
+    await chat.say("ya, jadi 3", asks(quote(items=THREE)))
+    if end == "waits":
+        await chat.say("eh nanti dulu", says("Baik, Kak."))
+    else:
+        await env.people.send_as_staff(
+            env.tenant, await env.conversation_id(), "jadi?", actor="Ani"
+        )
+    await chat.wait(minutes=11)
+    assert await open_work(chat) == 0
