@@ -35,7 +35,7 @@ class Chat:
 
     async def wait(self, **duration):
         self.waited += timedelta(**duration)
-        await self.chat_env.db.jump(timedelta(**duration))
+        await self.chat_env.db.jump(self.waited.total_seconds())
 
     async def send(self, webhooks, *answers):
         self.model.script(*answers)

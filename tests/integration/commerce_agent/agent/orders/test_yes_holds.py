@@ -1,8 +1,8 @@
 """A yes holds while the goods, the place and the time are the same, and the total is no higher."""
 
 import json
-from datetime import timedelta
 from functools import partial
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -17,6 +17,7 @@ from tests.support.fakes.scripted_model import asks, says
 
 YES = '{"consent": "yes"}'
 NO = '{"consent": "no"}'
+JAKARTA = ZoneInfo("Asia/Jakarta")
 THREE = [{"product": "p1a", "quantity": 3}]
 HOME = {"delivery": "shipping", "address": "Jl. Braga 10, Bandung"}
 
@@ -32,9 +33,9 @@ async def recap(chat, **fields):
     return await chat.say("2 es kopi, Jl. Braga 10, Bandung", asks(SEARCH), asks(ADD, call))
 
 
-async def in_hours(chat, hours):
+async def wait_until_morning(chat):
     now = await chat.chat_env.db.fetchval("SELECT platform_now()")
-    return now.replace(minute=0, second=0, microsecond=0) + timedelta(hours=hours)
+    await chat.wait(hours=(9 - now.astimezone(JAKARTA).hour) % 24)
 
 
 async def open_work(chat):
@@ -180,7 +181,8 @@ async def test_stock_is_checked_again(chat):
 
 
 async def test_a_yes_after_the_agreed_time_places_nothing(chat):
-    await recap(chat, time=(await in_hours(chat, 2)).isoformat())
+    await wait_until_morning(chat)
+    await recap(chat, time="jam 11")
     await chat.wait(hours=3)
     chat.model.verdicts(YES)
     assert "🕒" in await chat.say("ya")
@@ -188,10 +190,11 @@ async def test_a_yes_after_the_agreed_time_places_nothing(chat):
 
 
 async def test_an_unpaid_pick_up_is_kept_until_its_time(chat):
-    time = await in_hours(chat, 9)
-    await recap(chat, time=time.isoformat())
+    await wait_until_morning(chat)
+    await recap(chat, time="jam 17.30")
     await chat.say("ya")
-    assert (await order(chat.chat_env))["expires_at"] == time
+    placed = await order(chat.chat_env)
+    assert f"{placed['expires_at'].astimezone(JAKARTA):%H.%M}" == "17.30"
 
 
 async def test_a_yes_that_quotes_the_recap_does_not_hold_after_staff_wrote(chat):

@@ -171,13 +171,6 @@ def has_placed(exchange: Exchange) -> bool:
     return PAY not in asked and ConversationState.PAYMENT in placed
 
 
-def is_placed(done: ToolResultStep) -> bool:
-    return done.request.name == CONFIRM and done.state in (
-        ConversationState.PAYMENT,
-        ConversationState.COMPLETED,
-    )
-
-
 def are_told_by_blocks(later: Sequence[Exchange]) -> bool:
     """Check that each of their calls has a block, and the customer has not written since."""
     return not any(each.heard or each.discarded for each in later) and all(

@@ -4,12 +4,18 @@ from typing import Final
 
 from commerce_agent.application.agent_tools import confirmation
 from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.ports.turns.shop_agent import (
     ModelResponseStep,
     Question,
     ToolRequest,
 )
-from commerce_agent.application.ports.turns.tool_names import CONFIRM, QUOTE_TOTAL
+from commerce_agent.application.ports.turns.tool_names import (
+    CANCEL,
+    CHANGE_ORDER,
+    CONFIRM,
+    QUOTE_TOTAL,
+)
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.application.services.turns.code_steps import customer_text
 from commerce_agent.application.services.turns.situation import Situation
@@ -62,7 +68,7 @@ def has_agreed_in_vain(now: Situation) -> bool:
     It only makes staff look at a chat that goes quiet, so the model's word is enough.
     """
     results = list(view.tool_result_steps(now.steps))
-    if any(map(view.is_placed, results)):
+    if any(result.outcome is Outcome.PLACED or result.action == CANCEL for result in results):
         return False
     if confirmation.agreed_recap(now.turn, now.messages):
         return True
@@ -76,7 +82,7 @@ def has_agreed_in_vain(now: Situation) -> bool:
 def _implies_yes(request: ToolRequest) -> bool:
     if request.name == CONFIRM:
         return request != _CONFIRM_CHANGED
-    return request.name == "change_order" or request.args.get("agreed") is True
+    return request.action == CHANGE_ORDER or request.args.get("agreed") is True
 
 
 def _ends_with_recap(exchange: view.Exchange) -> bool:
