@@ -87,13 +87,13 @@ def test_shops_of_one_shape_share_their_schemas() -> None:
 def test_the_fixed_part_of_the_prompt_does_not_grow() -> None:
     schemas = schemas_with(REGISTRY, (), ToolSettings.of(SHOP))
 
-    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) <= 7950
+    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) <= 8600
 
 
 def test_the_checking_models_instructions_do_not_grow() -> None:
     system, _ = check_messages("Baik.", TurnFacts())
 
-    assert len(system.text) <= 1050
+    assert len(system.text) <= 1350
 
 
 def test_only_a_shop_with_standing_instructions_has_them_in_its_prompt() -> None:

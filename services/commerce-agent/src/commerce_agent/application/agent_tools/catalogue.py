@@ -10,6 +10,7 @@ from typing import Any
 from commerce_agent.application.agent_tools.basket_lines import options_data, surcharge_facts
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.prices import derived_prices, terms_data
+from commerce_agent.application.agent_tools.products.shopping_list import ListLine, list_data
 from commerce_agent.application.agent_tools.products.variants import (
     Interest,
     stock_data,
@@ -60,9 +61,20 @@ class CatalogueTools:
     price_lists: PriceListService | None = None
 
     async def search_products(
-        self, context: AgentContext, *, query: str, category: str | None = None
+        self,
+        context: AgentContext,
+        *,
+        query: str,
+        category: str | None = None,
+        queries: Sequence[str] = (),
     ) -> ToolOutcome:
-        """Return up to `MAX_PRODUCTS` matches, or the shop's categories if nothing matches."""
+        """Return up to `MAX_PRODUCTS` matches, or the shop's categories if nothing matches.
+
+        With ``queries``, return fewer details for each line of a list.
+        """
+        if any(map(str.strip, queries)):
+            return await self._search_list(context, (query, *queries), category)
+
         found = await self.search.search(
             context.tenant_id, query, category=category, limit=MAX_PRODUCTS
         )
@@ -160,6 +172,24 @@ class CatalogueTools:
         data = {"product": code, "name": name, "sent_with_reply": image is not None}
         outcome = _outcome(context, data, [row])
         return replace(outcome, images=tuple(shows), shows=shows, kind=Outcome.done_if(image))
+
+    async def _search_list(
+        self, context: AgentContext, queries: Sequence[str], category: str | None
+    ) -> ToolOutcome:
+        distinct = dict.fromkeys(filter(None, map(str.strip, queries)))
+        lines = []
+        for query in distinct:
+            found = await self.search.search(
+                context.tenant_id, query, category=category, limit=MAX_PRODUCTS
+            )
+            lines.append(ListLine.of(query, found, lines=len(distinct)))
+
+        # read again, because a line with a budget finds only some of a product's variants
+        ids = list(dict.fromkeys(row.id for line in lines for row in line.shown))
+        whole = for_sale(await self.products.get_many(context.tenant_id, ids))
+        priced = await with_customer_prices(context, self.price_lists, whole)
+        rows = {row.id: replace(row, description=_cut(row, _MAX_SUMMARY_LENGTH)) for row in priced}
+        return _outcome(context, list_data(context, lines, rows), list(rows.values()))
 
     async def _row(self, context: AgentContext, product: str) -> ProductRow:
         handle = context.handles.get(product)

@@ -16,6 +16,7 @@ from commerce_agent.application.agent_tools.catalogue import (
 )
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.agent_tools.products.shopping_list import MAX_LIST_PRODUCTS
 from commerce_agent.application.agent_tools.products.variants import Interest
 from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.application.services.price_lists import PriceListService
@@ -30,7 +31,7 @@ SALE_OVERVIEW: Final = "sale_overview"
 """The name of the executor. The runner calls it; it is not a tool."""
 
 MAX_EARLIER_PRODUCTS: Final = 10
-_MAX_CANDIDATES: Final = 40
+_MAX_CANDIDATES: Final = MAX_LIST_PRODUCTS + 20
 _RECENT_MESSAGES: Final = 8
 
 

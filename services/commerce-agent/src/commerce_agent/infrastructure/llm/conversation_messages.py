@@ -108,7 +108,7 @@ def _summary(before: Sequence[HistoryMessage]) -> Iterator[BaseMessage]:
 def _history(history: Iterable[HistoryMessage], images: dict[str, str]) -> Iterator[BaseMessage]:
     for each in history:
         if each.by == "customer":
-            text = wrap_customer_text(each.quote + each.text, longest=_MAX_HISTORY_LENGTH)
+            text = wrap_customer_text(each.quote + each.text)
             yield _with_image(text, each, images)
             images.pop(each.picture or "", None)  # a later quote of it does not repeat it
         elif each.by == "platform":
@@ -185,7 +185,13 @@ def _with_block_text(done: ToolResultStep, current: Sequence[Block]) -> str:
     text = "\n\n".join(each.text for each in done.blocks if each.text and each in current)
     if not text or not done.result.startswith("{"):
         return done.result
-    return as_result(orjson.loads(done.result) | {"block_text": text[:_MAX_BLOCK_LENGTH]})
+    return as_result(orjson.loads(done.result) | {"block_text": _without_middle(text)})
+
+
+def _without_middle(block: str) -> str:
+    """Shorten a long block. The result has its lines too, but not the question at its end."""
+    half = _MAX_BLOCK_LENGTH // 2
+    return block if len(block) <= _MAX_BLOCK_LENGTH else f"{block[:half]} […] {block[-half:]}"
 
 
 def _call_id(exchange: int, call: int) -> str:

@@ -17,7 +17,7 @@ from shared.kernel.money import Money
 
 _MAX_CUSTOMER_TEXTS = 12
 _MAX_TEXT_LENGTH = 3000
-_UNTRUSTED = frozenset({"passage", "untrusted_data", "arguments", "note", "customer_name"})
+_UNTRUSTED = frozenset({"passage", "untrusted_data", "arguments", "query", "note", "customer_name"})
 """The fields of results that a customer or a model wrote, or that have stricter rules."""
 
 
