@@ -122,7 +122,7 @@ def test_old_history_is_summarised_inside_customer_message_tags() -> None:
 
 def test_an_old_message_is_shown_whole_or_left_out():
     address = "kirim ke Perum Griya Asri Blok C2-14 RT03/RW05, Kel. Jatiasih, Bekasi 17423"
-    texts = [address, "lama " * 100, "baru " * 100, "ya", "makasih"]
+    texts = [address, "lama " * 400, "baru " * 400, "ya", "makasih"]
     history = tuple(HistoryMessage(by="customer", text=text, at=a_turn().now) for text in texts)
 
     messages = build_messages(a_turn(history=history), [customer_step("oke")], "id", history=1)

@@ -88,6 +88,17 @@ async def test_the_next_turn_has_the_whole_list_and_the_choices_of_its_first_lin
     assert MESSAGE in chat.model.calls[-1][1].text
 
 
+async def test_a_refused_list_names_the_item_at_fault(chat):
+    items = [{"product": "p1a", "quantity": 1}, {"product": "p2a", "quantity": 99_999}]
+    add = asks(("add_to_order", {"items": items}))
+
+    await chat.say("pesan ini", search(*NAMES[:2]), add, "Jumlahnya terlalu banyak, Kak.")
+
+    error = results(chat.model.calls[-1])[-1]["error"]
+    assert (error["item_number"], error["items_added"]) == (2, 0)
+    assert await chat.chat_env.count("orders") == 0
+
+
 async def test_a_reply_may_give_all_fifty_prices(chat):
     prices = [f"{name}: Rp{price // 1000}.000" for name, price in PRICES.items()]
 

@@ -55,6 +55,7 @@ from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.questions import Question
 from shared.kernel.cart import Cart
+from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
@@ -134,8 +135,13 @@ class OrderService:
         """Add a quantity of each variant, all or none. Raises as `open_draft` and `add_item`."""
         async with self.uow(tenant_id, effect) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
-            for each in lines:
-                await items.add_to(uow, order, _as_item(each))
+            for number, line in enumerate(lines, start=1):
+                try:
+                    await items.add_to(uow, order, _as_item(line))
+                except DomainError as error:
+                    if len(lines) > 1:
+                        error.data.update(item_number=number, items_added=0)
+                    raise
             await uow.commit(journal_step_for(effect, order))
         return order
 
