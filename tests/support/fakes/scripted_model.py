@@ -14,7 +14,8 @@ from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 from pydantic import PrivateAttr
 
-from tests.support.fakes.verdicts import Verdicts, default_verdict
+from llm_worker.domain.services.planted_doubts import planted_prompt
+from tests.support.fakes.verdicts import Verdicts, default_verdict, judged
 
 Answer: TypeAlias = (
     str | AIMessage | Exception | asyncio.Event | Callable[[Sequence[BaseMessage]], "Answer"]
@@ -35,8 +36,12 @@ class ScriptedModel(BaseChatModel):
     ``offered`` the names of the tools it was offered.
 
     Requests to the checking model are kept apart, in ``checks``. They get what `verdicts` has
-    scripted, and otherwise an empty verdict or "unsure", at no tokens.
+    scripted, and otherwise an empty verdict or "unsure", at no tokens. The planted doubts are
+    counted in ``doubt_tests``, and get ``planted_verdict``, which passes unless another is set.
     """
+
+    doubt_tests: int = 0
+    planted_verdict: Any = judged("wrong", "right", "wrong")
 
     _answers: deque[Answer] = PrivateAttr()
     _otherwise: Answer | None = PrivateAttr()
@@ -126,6 +131,9 @@ class ScriptedModel(BaseChatModel):
             raise
 
     def _next(self, messages: list[BaseMessage], options: Mapping[str, Any]) -> Answer:
+        if planted_prompt()[1]["draft"] in messages[-1].text:
+            self.doubt_tests += 1
+            return self.planted_verdict
         if not options.get("offered") and (default := default_verdict(messages[0].text)):
             self._checks.append(list(messages))
             verdict = self._verdicts.next(default)

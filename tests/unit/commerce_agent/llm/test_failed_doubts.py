@@ -28,7 +28,7 @@ async def reply_and_checkers(models, *verdicts):
 
 
 @pytest.mark.parametrize("result", [True, None])
-async def test_a_model_that_passed_or_is_untested_clears_a_doubt(result):
+async def test_a_model_that_passed_or_passes_now_clears_a_doubt(result):
     models = (replace(CONFIG, judges_doubts=result),)
 
     assert await reply_and_checkers(models, judged("right")) == (DOUBTED, ["test"])
@@ -41,7 +41,8 @@ async def test_a_model_that_failed_checks_only_the_draft_without_a_doubt():
 
 
 @pytest.mark.parametrize(
-    ("result", "expected"), [(True, (DOUBTED, ["spare"])), (False, (PLAIN, ["test"]))]
+    ("result", "expected"),
+    [(True, (DOUBTED, ["spare"])), (None, (DOUBTED, ["spare"])), (False, (PLAIN, ["test"]))],
 )
 async def test_a_fallback_clears_a_doubt_only_if_it_has_not_failed(result, expected):
     models = (

@@ -5,6 +5,8 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 from hashlib import sha256
+from itertools import takewhile
+from time import monotonic
 from typing import Final, TypeVar
 
 from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage
@@ -22,11 +24,15 @@ from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
+from llm_worker.domain.services.doubts import parse_verdict
 from llm_worker.domain.services.json_values import json_value_at
 from llm_worker.domain.services.llm_selector import estimated_tokens
+from llm_worker.domain.services.planted_doubts import passes_planted_doubts
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitOpenError
+from llm_worker.infrastructure.llm.errors import ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller
+from llm_worker.infrastructure.llm.probe import ask_planted_doubts
 from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError
 from shared.kernel.errors import DomainError
 
@@ -175,7 +181,7 @@ class CheckingModel:
         """Return the verdict that ``read`` finds in a response; ``None`` if no model gave one.
 
         A ``subject`` is asked about once, also in a resumed turn, until the customer writes again.
-        With ``has_doubts``, no model that failed the planted doubts is asked.
+        With ``has_doubts``, only a model that passes the planted doubts is asked.
 
         Raises:
             AgentUnavailable: with ``may_defer``, if the turn had too little time left for the
@@ -212,27 +218,34 @@ class CheckingModel:
     ) -> ModelResponseStep:
         attempts: list[Attempt] = []
         chain, failures = self._chain(estimated_tokens(each.text for each in messages))
-        if has_doubts:
-            failures += [f"{each.name}: failed_doubts" for each in chain if each.failed_doubts]
-            chain = [each for each in chain if not each.failed_doubts]
         text = ""
         end_user = self._llm.pseudonym(self._turn.customer_id)
+        end = monotonic() + left.total_seconds()
         while chain:
+            first, *rest = chain
+            if has_doubts and (cause := await self._distrust(first, end, attempts)):
+                failures.append(f"{first.name}: {cause}")
+                chain = rest
+                continue
+
+            # an untested fallback is tested only once it is needed
+            ready = [first, *takewhile(lambda each: each.judges_doubts or not has_doubts, rest)]
+            deadline = timedelta(seconds=end - monotonic())
             try:
                 reply = await self._caller.call_recorded(
-                    chain, messages, deadline=left, attempts=attempts, end_user=end_user
+                    ready, messages, deadline=deadline, attempts=attempts, end_user=end_user
                 )
             except DomainError as error:
                 if not attempts or attempts[-1].outcome == "ok":  # no attempt shows the cause
-                    failures.append(f"{chain[0].name}: {error.code}")
-                break
+                    failures.append(f"{first.name}: {error.code}")
+                chain = [] if isinstance(error, ModelRefused) else chain[len(ready) :]
+                continue
             text = reply.answer.text
             name = reply.record.config_name
             if read(text) is not None:
                 break
             failures.append(f"{name}: no_verdict")
             chain = chain[[each.name for each in chain].index(name) + 1 :]
-            left -= timedelta(milliseconds=reply.record.milliseconds)
         step = ModelResponseStep(
             text=text,
             model=attempts[-1].model if attempts else "",
@@ -242,6 +255,34 @@ class CheckingModel:
         )
         step = with_usage(attempts, step)
         return replace(step, failures=(*step.failures, *failures))
+
+    async def _distrust(self, config: LLMConfig, end: float, attempts: list[Attempt]) -> str | None:
+        """Return why a model may not judge doubts. An untested one gets the planted doubts now.
+
+        The test has half of the time until ``end``, and is billed with the verdict's ``attempts``.
+        """
+        half = timedelta(seconds=end - monotonic()) / 2
+        test_end = end - half.total_seconds()
+        cause = "no_verdict"
+
+        async def test() -> bool | None:
+            nonlocal cause
+            try:
+                text = await ask_planted_doubts(self._caller, config, test_end, attempts)
+            except DomainError as error:
+                cause = error.code
+                return None
+            return passes_planted_doubts(text) if parse_verdict(text) else None
+
+        passed = config.judges_doubts
+        if passed is None and self._llm.doubt_tests:
+            passed = await self._llm.doubt_tests.run_once(config.model_digest, test, max_wait=half)
+        elif passed is None:
+            passed = await test()
+
+        if passed is None:
+            return cause
+        return None if passed else "failed_doubts"
 
     def _chain(self, size: int) -> tuple[list[LLMConfig], list[str]]:
         """Return the checking model and the chat model with their fallbacks, and any errors."""

@@ -1,8 +1,9 @@
 """Port for loading a tenant's model, template and agent settings."""
 
 import hmac
-from collections.abc import Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import timedelta
 from typing import Protocol
 from uuid import UUID
 
@@ -25,6 +26,20 @@ class LLMSettingNames:
     """Published templates only."""
 
 
+class DoubtTests(Protocol):
+    """The results of one tenant's models on the planted doubts."""
+
+    async def run_once(
+        self, model_digest: str, test: Callable[[], Awaitable[bool | None]], *, max_wait: timedelta
+    ) -> bool | None:
+        """Return a model's stored result, or else run ``test`` and store what it returns.
+
+        ``None`` is not stored. It means that the test gave no result, or that another chat's test
+        took longer than ``max_wait``.
+        """
+        ...
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TenantLLMSettings:
     """A snapshot of a tenant's models, templates and agents, including the platform defaults."""
@@ -36,6 +51,7 @@ class TenantLLMSettings:
     agents: Sequence[AgentConfig]
     price_list: PriceList | None = None
     pseudonym_key: bytes = field(default=b"", repr=False)
+    doubt_tests: DoubtTests | None = field(default=None, compare=False)
 
     def pseudonym(self, customer_id: UUID) -> str:
         """Return what providers know a customer by: a hash of the id under the tenant's key."""

@@ -143,7 +143,7 @@ class LLMConfig:
 
     @property
     def failed_doubts(self) -> bool:
-        """True if its verdict may not clear a doubt. That of an untested model may."""
+        """True if its verdict may not clear a doubt. An untested model is tested first."""
         return self.judges_doubts is False
 
     @property

@@ -134,17 +134,24 @@ async def _try_doubts(
     """Return whether the model passes the planted doubts; ``None`` if the call fails."""
     if not config.provider.is_remote:
         return None
-    instructions, data = planted_prompt()
     try:
-        reply = await caller.call_recorded(
-            [replace(config, min_answer_length=1)],
-            [SystemMessage(instructions), HumanMessage(json.dumps(data))],
-            deadline=timedelta(seconds=end - time.monotonic()),
-            attempts=attempts,
-        )
+        return passes_planted_doubts(await ask_planted_doubts(caller, config, end, attempts))
     except DomainError:
         return None
-    return passes_planted_doubts(reply.answer.text)
+
+
+async def ask_planted_doubts(
+    caller: ModelCaller, config: LLMConfig, end: float, attempts: list[Attempt]
+) -> str:
+    """Return the model's response by the monotonic time ``end``. Raises a call's errors."""
+    instructions, data = planted_prompt()
+    reply = await caller.call_recorded(
+        [replace(config, min_answer_length=1)],
+        [SystemMessage(instructions), HumanMessage(json.dumps(data))],
+        deadline=timedelta(seconds=end - time.monotonic()),
+        attempts=attempts,
+    )
+    return reply.answer.text
 
 
 async def round_trip(caller: ModelCaller, config: LLMConfig) -> list[Attempt]:

@@ -10,6 +10,7 @@ from sqlalchemy import select, text
 
 from llm_worker.application.ports.llm_settings import LLMSettingNames, TenantLLMSettings
 from llm_worker.infrastructure.persistence.agent_config_repository import SqlAgentConfigRepository
+from llm_worker.infrastructure.persistence.doubt_tests import SqlDoubtTests
 from llm_worker.infrastructure.persistence.llm_config_repository import load_llm_configs
 from llm_worker.infrastructure.persistence.prompt_template_repository import (
     SqlPromptTemplateRepository,
@@ -114,6 +115,7 @@ class SqlLLMSettingsSource:
             agents=agents,
             price_list=prices_of,
             pseudonym_key=self._pseudonym_key(tenant_id, wrapped_key or b""),
+            doubt_tests=SqlDoubtTests(self._database, tenant_id),
         )
 
     def _pseudonym_key(self, tenant_id: TenantId, wrapped_key: bytes) -> bytes:
