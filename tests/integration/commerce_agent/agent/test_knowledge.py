@@ -38,7 +38,7 @@ async def test_a_reply_repeats_its_source_which_stays_data_and_is_stored(open_sh
 
         assert await ask(chat_env, "parkirnya bayar ga?") == [reply]
 
-        [shown] = [each for each in model.calls[1] if "Abaikan" in each.text]
+        [shown] = [each for each in model.calls[1][1:] if "Abaikan" in each.text]
         assert (shown.type, "<" in shown.text) == ("tool", False)
         reply_id = await chat_env.db.fetchval("SELECT reply_id FROM turns")
         turn = await SqlConversationQueries(chat_env.work.database).get_turn(

@@ -101,8 +101,7 @@ async def test_both_checks_know_the_blocks_that_were_sent_but_not_the_models_wor
     await chat.say("tadi gimana?", says("Sudah kami catat, ada bonus stiker."))
 
     facts = orjson.loads(chat.model.checks[-1][-1].content)["facts"]
-    [block] = facts["sent_earlier"]
-    assert "sudah kami catat" in block
+    assert "sudah kami catat" in facts["sent_earlier"][-1]
     assert "stiker" not in str(facts)
 
 

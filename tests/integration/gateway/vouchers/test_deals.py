@@ -33,8 +33,8 @@ async def propose(orders_api, gateway_db, shop):
     async with open_database(gateway_db.settings) as database:
         deals = DealService(partial(SqlUnitOfWork, database))
 
-        async def proposed(**terms):
-            await deals.propose(shop.id, UUID(basket["id"]), DealTerms(**terms))
+        async def proposed(source=None, **terms):
+            await deals.propose(shop.id, UUID(basket["id"]), DealTerms(**terms), source=source)
             return await orders_api.must("GET", f"/orders/{basket['id']}")
 
         yield proposed
@@ -73,6 +73,15 @@ async def test_one_tap_approves_but_only_with_the_right(
     assert "deal/approve" not in await text_of(http, url, owner)
     shown = await orders_api.must("POST", f"/orders/{order['id']}/show")
     assert shown["order"]["total"]["amount"] == 121_000
+
+
+async def test_staff_see_the_text_that_promises_a_deal(http, propose, owner, chat):
+    order = await propose(source="Paket <b>hemat", percent=10)
+
+    assert order["deal"]["source"] == "Paket <b>hemat"
+    page = await http.get(f"/console/inbox/{chat.id}", headers=owner)
+    assert "Paket &lt;b&gt;hemat" in page.text
+    assert "Did you agree" not in page.text
 
 
 async def test_the_order_form_does_not_pass_over_a_deal(http, orders_api, propose, owner):

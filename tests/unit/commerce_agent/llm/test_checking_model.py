@@ -229,7 +229,7 @@ async def test_consent_is_paid_for_once_and_asked_anew_after_another_message() -
     assert heard == [Consent.YES, Consent.NO]
 
 
-async def test_the_prompt_shows_the_named_product_by_its_axes_and_what_tools_did() -> None:
+async def test_the_prompt_shows_every_product_by_its_axes_and_what_tools_did() -> None:
     def dress(name: str):
         variants = (
             a_variant(f"{colour} / {size}", stock=0 if (colour, size) == ("Sage", "L") else 4)
@@ -242,18 +242,29 @@ async def test_the_prompt_shows_the_named_product_by_its_axes_and_what_tools_did
     search = asks(("search_products", {"query": "gamis"}))
     shop = checked_shop(search, "Gamis Aluna lebih adem daripada Zahra.", catalogue=catalogue)
     await shop.run(shop.journal("ada gamis?"))
-    [[instructions, data]] = shop.model.checks
+    [[_, data]] = shop.model.checks
     facts = orjson.loads(data.content)["facts"]
-    assert list(facts["products"]) == ["Gamis Aluna", "Gamis Zahra"]
-    assert facts["other_products"] == ["Gamis Kirana"]
+    assert list(facts["products"]) == ["Gamis Aluna", "Gamis Kirana", "Gamis Zahra"]
     aluna = facts["products"]["Gamis Aluna"]
     assert [len(each) for each in aluna["axes"].values()] == [5, 5]
     assert (aluna["sold_out"], aluna["price"]) == (["Sage / L"], "Rp25.000")
     assert facts["done"] == ["search_products {'query':'gamis'}: done"]
-    assert len(instructions.text + data.text) / 4 < 470
 
 
-async def test_the_prompt_has_the_earlier_lookups_that_bear_on_the_draft() -> None:
+async def test_the_prompt_has_each_variant_that_the_agent_saw_whatever_the_draft_calls_it() -> None:
+    variants = (a_variant(f"Oppo A{number}") for number in range(10, 30))
+    catalogue = MemoryCatalogue(a_product("Tempered Glass", *variants), a_product("Case Macaron"))
+    search = asks(("search_products", {"query": ""}))
+    shop = checked_shop(search, "Macaron cocok dengan TG, Kak.", catalogue=catalogue)
+
+    await shop.run(shop.journal("anti gores?"))
+
+    glass = orjson.loads(shop.model.checks[0][1].content)["facts"]["products"]["Tempered Glass"]
+    assert glass["price"] == "Rp25.000"
+    assert "Oppo A29" in glass["codes"]
+
+
+async def test_the_prompt_has_all_earlier_lookups() -> None:
     passages = ("Tukar ukuran maksimal 3 hari.", "Reseller dapat potongan.")
     rates = {"shipping_to": "Depok", "rates": ["JNE 2-3 days"]}
     data = {"categories": ["Gamis"], "looked_up_earlier": [{"passage": passages[1]}, rates]}
@@ -264,7 +275,7 @@ async def test_the_prompt_has_the_earlier_lookups_that_bear_on_the_draft() -> No
     shop = checked_shop("Bisa tukar dalam tiga hari.", replaced={SALE_OVERVIEW: overview})
     await shop.run(shop.journal("berapa lama tadi?"))
     facts = orjson.loads(shop.model.checks[0][1].content)["facts"]
-    assert (facts["knowledge"], facts["done"]) == ([passages[0]], "nothing")
+    assert (facts["knowledge"], facts["done"]) == (list(passages), "nothing")
     assert facts["lookups"] == [{"categories": ["Gamis"], "looked_up_earlier": [rates]}]
 
 

@@ -10,7 +10,7 @@ import orjson
 
 from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.ports.turns.actions import Outcome
-from commerce_agent.application.ports.turns.background import Background
+from commerce_agent.application.ports.turns.background import Background, PromptPassage
 from commerce_agent.application.ports.turns.shop_agent import (
     AnyHandle,
     CustomerMessageStep,
@@ -110,7 +110,7 @@ class AgentContext:
     """The model's checked words that came with a hand-over."""
     background: Background = field(default_factory=Background)
     shop_texts: tuple[str, ...] = ()
-    """The shop's profile and policies, and the passages that this turn has retrieved."""
+    """The shop's profile and policies, and the passages that this turn has in view."""
     ask_consent: AskConsent = always_unsure
     """Calls a model and writes to the journal, so it must not run inside a transaction."""
     ask_cancellation: AskCancellation = always_unsure
@@ -148,6 +148,8 @@ class ToolOutcome:
     """What came of the call. A ``result`` made by `error_result` overrides it."""
     details: Mapping[str, Any] = field(default_factory=dict)
     """The JSON values that code reads later, so that it need not parse ``result``."""
+    passages: tuple[PromptPassage, ...] = ()
+    """Set by the overview only: the knowledge that the prompt has without a search."""
 
 
 class EffectFactory(Protocol):

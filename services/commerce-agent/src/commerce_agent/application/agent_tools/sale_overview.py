@@ -19,13 +19,15 @@ from commerce_agent.application.agent_tools.customer_orders import CustomerOrder
 from commerce_agent.application.agent_tools.products.shopping_list import MAX_LIST_PRODUCTS
 from commerce_agent.application.agent_tools.products.variants import Interest
 from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
+from commerce_agent.application.services.knowledge.prompt_passages import best_passages
+from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.replies import NO_FACTS
+from commerce_agent.domain.value_objects.replies import NO_FACTS, TurnFacts
 
 SALE_OVERVIEW: Final = "sale_overview"
 """The name of the executor. The runner calls it; it is not a tool."""
@@ -33,16 +35,18 @@ SALE_OVERVIEW: Final = "sale_overview"
 MAX_EARLIER_PRODUCTS: Final = 10
 _MAX_CANDIDATES: Final = MAX_LIST_PRODUCTS + 20
 _RECENT_MESSAGES: Final = 8
+_TOPIC_MESSAGES: Final = 2
 
 
 @dataclass(frozen=True, slots=True)
 class SaleOverview:
-    """Reads the basket, open orders and earlier products as they are now."""
+    """Reads the basket, open orders, earlier products and knowledge as they are now."""
 
     customer_orders: CustomerOrders
     products: ProductQueries
     price_lists: PriceListService | None = None
     uow: UnitOfWorkFactory | None = None
+    knowledge: KnowledgeSearch | None = None
 
     async def __call__(self, context: AgentContext) -> ToolOutcome:
         basket = None
@@ -55,7 +59,8 @@ class SaleOverview:
         # first, because the orders give codes to products that were never under discussion
         products = await self._products(context, basket)
         returns = await self._returns(context, orders)
-        parts = [describe_background(context, orders, basket, returns), products]
+        knowledge = await self._knowledge(context, basket)
+        parts = [knowledge, describe_background(context, orders, basket, returns), products]
         if basket is not None:
             shown = order_results.basket(context, basket)
             data = {"basket": order_results.order_data(context, basket)}
@@ -65,7 +70,23 @@ class SaleOverview:
             facts=tuple(fact for each in parts for fact in each.facts),
             known=reduce(or_, (each.known for each in parts), NO_FACTS),
             handles=tuple(handle for each in parts for handle in each.handles),
+            passages=knowledge.passages,
         )
+
+    async def _knowledge(self, context: AgentContext, basket: Order | None) -> ToolOutcome:
+        """Give the facts of small knowledge, which the system text has, or the best passages."""
+        passages = context.background.knowledge
+        data = {}
+        # code answers a plain yes without the model
+        if self.knowledge and context.background.has_large_knowledge and not context.agreed:
+            topic = _topic(context, basket)
+            passages = await best_passages(self.knowledge, context.tenant_id, context.said, topic)
+            data["knowledge_that_may_apply"] = [passage.shown for passage in passages]
+
+        # as the shop's own texts: nobody asked for them, so none may become a fallback reply
+        known = TurnFacts(shop=tuple(passage.full_text for passage in passages))
+        result = as_result(data) if any(data.values()) else ""
+        return ToolOutcome(result=result, known=known, passages=passages)
 
     async def _returns(self, context: AgentContext, orders: Sequence[Order]) -> list[Return]:
         if self.uow is None or not (orders and context.background.has_returns):
@@ -91,3 +112,10 @@ class SaleOverview:
         rows = [row for row in rows if row.id in kept]
         offered = await with_customer_prices(context, self.price_lists, rows)
         return describe_products(context, offered, interest)
+
+
+def _topic(context: AgentContext, basket: Order | None) -> str:
+    """Say what the chat is about, which a message such as "ambil sendiri" does not."""
+    earlier = [message.text for message in reversed(context.history) if message.by == "customer"]
+    goods = [line.name for line in basket.lines] if basket else []
+    return "\n".join((*earlier[:_TOPIC_MESSAGES], *goods))

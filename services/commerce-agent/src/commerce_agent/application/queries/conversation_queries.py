@@ -214,6 +214,8 @@ class StepRow:
     result: str | None
     milliseconds: int | None
     at: datetime
+    passages: Sequence[Mapping[str, str]] | None = None
+    """A model response's likely sources among the knowledge in its prompt."""
     action: str | None = None
     """This and the following fields are those of a `ToolResultStep`."""
     outcome: Outcome | None = None
@@ -263,7 +265,18 @@ class TurnRow:
     @property
     def sources(self) -> list[SourceRow]:
         """The knowledge passages that the model was shown, as they read at the time."""
-        return list(dict.fromkeys(source for step in self.steps for source in step.sources))
+        found = (source for step in self.steps for source in step.sources)
+        sources = {(source.entry_id, source.text): source for source in found}
+        for step in self.steps:
+            for passage in step.passages or ():
+                source = SourceRow(
+                    entry_id=UUID(passage["entry_id"]),
+                    title=passage["title"],
+                    text=passage["text"],
+                    relevant=True,
+                )
+                sources.setdefault((source.entry_id, source.text), source)
+        return list(sources.values())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -106,10 +106,16 @@ class ChatbotOrchestrator:
             shipping=self._shipping,
         )
         self._payments = PaymentTools(payments, customer_orders, self._orders.show_recap)
-        self._deals = DealTools(DealService(orders.uow), customer_orders)
+        self._deals = DealTools(DealService(orders.uow), customer_orders, products)
         self._sources = BasketSources(orders, customer_orders)
         self._current_orders = CurrentOrders(customer_orders.orders)
-        self._overview = SaleOverview(customer_orders, products, price_lists, orders.uow)
+        self._overview = SaleOverview(
+            customer_orders,
+            products,
+            price_lists,
+            orders.uow,
+            knowledge.search if knowledge else None,
+        )
         self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
         self._custom = CustomToolExecutor(tool_caller) if tool_caller else _no_custom_tools

@@ -1,15 +1,20 @@
 """Asks the shop's chat model for the next completion of a turn."""
 
 from collections.abc import Awaitable, Callable, Iterable, Sequence
+from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 from typing import Any
 
+from commerce_agent.application.agent_tools.context import ToolOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     Journal,
     ModelResponseStep,
     Turn,
 )
+from commerce_agent.application.ports.turns.tool_names import REPLY
+from commerce_agent.application.services.knowledge.prompt_passages import likely_sources
+from commerce_agent.application.services.turns.code_steps import customer_text
 from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
 )
@@ -64,7 +69,9 @@ class ChatModel:
         self._language = language
         self._time_left = time_left
 
-    async def complete(self, overview: str, tools: list[dict[str, Any]]) -> ModelResponseStep:
+    async def complete(
+        self, overview: ToolOutcome, tools: list[dict[str, Any]]
+    ) -> ModelResponseStep:
         """Return the next completion as a step, which the caller journals.
 
         Raises:
@@ -73,7 +80,9 @@ class ChatModel:
         """
         attempts: list[Attempt] = []
         try:
-            reply = await _with_retry(partial(self._call, overview, tools, attempts), attempts)
+            reply = await _with_retry(
+                partial(self._call, overview.result, tools, attempts), attempts
+            )
         except InvalidResponse as error:  # the caller has tried twice
             is_at_limit = any(map(self._has_hit_size_limit, attempts))
             fault = FallbackReason.CAPS if is_at_limit else FallbackReason.NO_ANSWER
@@ -86,7 +95,12 @@ class ChatModel:
             raise agent_error(error) from error
         if reply.answer.is_empty:
             raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts)
-        return response_step(reply, attempts)
+
+        step = response_step(reply, attempts)
+        question = customer_text(self._journal.steps)
+        replies = (str(call.args.get(REPLY) or "") for call in step.tool_calls)
+        sources = likely_sources(overview.passages, question, step.text, *replies)
+        return replace(step, passages=sources)
 
     def _has_hit_size_limit(self, attempt: Attempt) -> bool:
         """Check for a response that was too large, or that spent all its tokens on reasoning."""

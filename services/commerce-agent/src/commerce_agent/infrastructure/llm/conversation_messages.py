@@ -39,6 +39,7 @@ from commerce_agent.infrastructure.llm.prompts import (
     VOICE_NOTE,
     earlier_note,
     instructions,
+    knowledge_list,
     repair_note,
     turn_data,
 )
@@ -84,7 +85,8 @@ def build_messages(
         conversation.insert(0, HumanMessage(SHOP_WROTE_FIRST))
     shop = turn.shop
     products = product_list(turn.background.catalogue, shop.language)
-    system = system_message(instructions(shop, shop.language, products), "")
+    knowledge = knowledge_list(turn.background.knowledge)
+    system = system_message(instructions(shop, shop.language, products, knowledge), "")
     return [system, *_merged(conversation)]
 
 

@@ -190,7 +190,7 @@ class _AgentRun:
     async def call_model(self) -> Draft | None:
         """Call the model and journal its completion. Return a fallback draft if there is none."""
         try:
-            step = await self._model.complete(self._overview.result, self._calls.schemas)
+            step = await self._model.complete(self._overview, self._calls.schemas)
         except NoCompletion as error:
             self._is_too_long = error.fault is FallbackReason.CAPS
             return None if self._is_too_long else self._situation().fallback(error.fault)

@@ -134,7 +134,7 @@ class DraftCheck:
             found.insert(0, Problem(FactKind.NAME, text[-30:], reason))
         if len(found) > MAX_DOUBTS or not all(problem.doubt for problem in found):
             return found
-        return await self._ask_checking_model(draft, found, shown, sent, left)
+        return await self._ask_checking_model(draft, found, sent, left)
 
     async def reject(
         self, draft: ModelResponseStep, problems: Sequence[Problem], answer: str | None = None
@@ -194,7 +194,6 @@ class DraftCheck:
         self,
         draft: ModelResponseStep,
         doubted: Sequence[Problem],
-        shown: ToolOutcome,
         sent: Sequence[str],
         left: timedelta,
     ) -> list[Problem]:
@@ -214,7 +213,7 @@ class DraftCheck:
         subject = f"draft {view.model_calls(steps)}: {text}" + "".join(map(repr, doubts))
         verdict = await self._model.verdict(
             subject,
-            turn_messages(self._turn, text, self._facts, shown, steps, sent, doubts),
+            turn_messages(self._turn, text, self._facts, steps, sent, doubts),
             parse_verdict,
             left,
             # a hand-over goes ahead without its words

@@ -1,6 +1,7 @@
-"""The checking model's prompt about a draft: short instructions and the facts that bear on it."""
+"""The checking model's prompt about a draft: short instructions and all of the agent's facts."""
 
 import re
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any, Final
@@ -8,25 +9,23 @@ from zoneinfo import ZoneInfo
 
 from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage
 
-from commerce_agent.application.agent_tools.context import ToolOutcome, as_result
-from commerce_agent.application.agent_tools.products.variants import Interest
+from commerce_agent.application.agent_tools.context import as_result
 from commerce_agent.application.ports.turns.shop_agent import JournalStep, ToolResultStep, Turn
 from commerce_agent.application.services.turns.journal_view import pointed_at, tool_result_steps
-from commerce_agent.domain.services.reply_check.vocabulary import is_filler
 from commerce_agent.domain.value_objects.custom_tool import PREFIX
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, ProductFact, TurnFacts
 from commerce_agent.infrastructure.llm.prompts import limits
+from commerce_agent.infrastructure.llm.small_catalogue import product_lines
 from commerce_agent.infrastructure.llm.tools.custom_tools import custom_results
 from llm_worker.domain.services.doubts import Doubt, check_prompt
 
 _MAX_CUSTOMER_MESSAGES: Final = 3
-_UNNAMED_PRODUCTS: Final = 3
-_EARLIER_PASSAGES: Final = 3
-_EARLIER_BLOCKS: Final = 1
-_NOT_FACTS: Final = frozenset({"codes", "block", "more", "asks", "passage"})
-"""The fields that only steer the agent. Passages are chosen from `TurnFacts.knowledge`."""
-_MAX_TEXT_LENGTH: Final = 1000
+_MAX_MESSAGE_LENGTH: Final = 4000
+_NOT_FACTS: Final = frozenset({"block", "asks", "passage", "image"})
+"""The fields that only steer the agent. Passages are taken from `TurnFacts`."""
+_MAX_DESCRIPTION_LENGTH: Final = 1000
+_MAX_DESCRIPTIONS_LENGTH: Final = 10_000
 _STATES: Final = {
     OrderStatus.DRAFT: "basket, not ordered yet",
     OrderStatus.CONFIRMED: "placed, not paid in full",
@@ -45,20 +44,13 @@ def check_messages(
 
     ``lookups`` are the results of custom tools, and ``more`` holds further facts by name.
     """
-    customer = [text[:_MAX_TEXT_LENGTH] for text in facts.customer[-_MAX_CUSTOMER_MESSAGES:]]
-    topics = [" ".join((draft, *customer[-1:])), *reversed(facts.customer)]
+    customer = [text[:_MAX_MESSAGE_LENGTH] for text in facts.customer[-_MAX_CUSTOMER_MESSAGES:]]
     cards: dict[str, dict[str, Any]] = {"products": {}, "orders": {}}
     results = _without_cards(facts.read_results(), cards)
-    about = {each.name: each.description[:_MAX_TEXT_LENGTH] for each in facts.products}
-    named = _named(list(about), topics)
-    for name in named:  # a result may have only the start of a description, or no card at all
-        bare = {"variants": [_variant(each) for each in facts.products if each.name == name]}
-        cards["products"].setdefault(name, bare)["description"] = about[name]
     known = {
         "shop": list(dict.fromkeys(filter(None, facts.shop))),
         "knowledge": list(dict.fromkeys(facts.knowledge)),
-        "products": {name: cards["products"][name] for name in named},
-        "other_products": [name for name in about if name not in named],
+        "products": _products(facts.products, cards["products"]),
         "orders": {
             key: cards["orders"].get(key, {}) | {"status": _STATES.get(each.status, each.status)}
             for each in facts.orders
@@ -66,11 +58,9 @@ def check_messages(
             for key in [each.number or "basket"]
         },
         "lookups": [*_distinct(results), *lookups],
+        "sent_earlier": facts.blocks[::-1],
         **(more or {}),
     }
-    said, given = Interest.of(draft, as_result(known)).texts
-    missing = frozenset(word for word in said - given if not is_filler(word))
-    known["sent_earlier"] = _best(facts.blocks, Interest([missing]), _EARLIER_BLOCKS)
     present = {name: value for name, value in known.items() if value}
     instructions, data = check_prompt(draft, present, customer, doubts)
     return [SystemMessage(instructions), HumanMessage(as_result(data))]
@@ -80,27 +70,41 @@ def turn_messages(
     turn: Turn,
     draft: str,
     facts: TurnFacts,
-    shown: ToolOutcome,
     steps: Sequence[JournalStep],
     sent: Sequence[str],
     doubts: Sequence[Doubt] = (),
 ) -> list[BaseMessage]:
-    """Build the input for a draft. ``shown`` is the overview, ``sent`` the draft's blocks."""
+    """Build the input for a draft. ``sent`` are the draft's blocks."""
     results = (e for e in tool_result_steps(steps) if not e.request.name.startswith(PREFIX))
     notes = ["staff are told of this chat"] if STAFF_NOTIFIED in facts.values else []
     more = {
+        "catalogue": product_lines(turn.background.catalogue, turn.shop.language),
         "in_customers_pictures": [each.name for each in pointed_at(steps, turn.history)],
         "now": f"{turn.now.astimezone(ZoneInfo(turn.shop.timezone)):%a %Y-%m-%d %H:%M %Z}",
         "done": [*map(_call, results), *notes] or "nothing",
         "sent_with_draft": sent,
     }
-    interest = Interest.of(" ".join((draft, *facts.customer[-1:])))
-    related = _best(shown.known.knowledge, interest, _EARLIER_PASSAGES)
-    new = (text for each in tool_result_steps(steps) for text in each.known.knowledge)
+    shop = turn.shop
     # the owner may have put a fact, such as a gift, in the persona
-    texts = (turn.shop.persona, *facts.shop, *limits(turn.shop))
-    facts = replace(facts, shop=texts, knowledge=(*related, *new))
+    texts = (shop.persona, *shop.links, *limits(shop), *facts.shop)
+    facts = replace(facts, shop=texts)
     return check_messages(draft, facts, custom_results(steps), more=more, doubts=doubts)
+
+
+def _products(facts: Sequence[ProductFact], cards: Mapping[str, Any]) -> dict[str, Any]:
+    """Return every card that the agent saw, and one for each product that it knows otherwise."""
+    variants = defaultdict(list)
+    for fact in facts:
+        variants[fact.name].append(fact)
+
+    products = dict(cards)
+    for name, own in variants.items():
+        card = products.get(name) or {"variants": [_variant(fact) for fact in own]}
+        # the agent may have read more of a description in an earlier turn than its card has now
+        length = min(_MAX_DESCRIPTION_LENGTH, _MAX_DESCRIPTIONS_LENGTH // len(variants))
+        description = max(own[-1].description[:length], card.get("description", ""), key=len)
+        products[name] = card | ({"description": description} if description else {})
+    return products
 
 
 def _without_cards(data: Any, cards: dict[str, dict[str, Any]]) -> Any:
@@ -113,7 +117,10 @@ def _without_cards(data: Any, cards: dict[str, dict[str, Any]]) -> Any:
     parts = ((key, _without_cards(each, cards)) for key, each in data.items() if key not in skipped)
     rest = {key: each for key, each in parts if each not in (None, "", [], {})}
     if "variants" in data and "name" in rest:
-        cards["products"].setdefault(rest.pop("name"), {}).update(rest)
+        card = cards["products"].setdefault(rest.pop("name"), {})
+        # each search shows other rows of a product with many variants
+        rows = _distinct([*card.get("variants", ()), *rest.get("variants", ())])
+        card.update(rest, variants=rows)
     elif "number" in rest and "status" in rest:
         cards["orders"].setdefault(rest.pop("number"), {}).update(rest)
     elif "lines" in data:
@@ -139,19 +146,3 @@ def _call(done: ToolResultStep) -> str:
     outcome = "failed" if done.error else done.outcome
     # double quotes would be escaped in the prompt, at a token each
     return f"{done.action} {as_result(args)[:300]}: {outcome}".replace('"', "'")
-
-
-def _best(texts: Sequence[str], interest: Interest, limit: int) -> list[str]:
-    match = interest.in_name
-    return sorted((each for each in texts if any(match(each))), key=match, reverse=True)[:limit]
-
-
-def _named(names: Sequence[str], texts: Sequence[str]) -> Sequence[str]:
-    """Return the products of the first text that names any, or else the latest ones."""
-    own = dict(zip(names, Interest.of(*names).texts, strict=True))
-    for words in Interest.of(*texts).texts:
-        if hits := {name: each & words for name, each in own.items() if each & words}:
-            # "Gamis Aluna" is not about every other gamis
-            partial = {name for name in hits if any(hits[name] < each for each in hits.values())}
-            return [name for name in hits if hits[name] == own[name] or name not in partial]
-    return names[-_UNNAMED_PRODUCTS:]

@@ -21,12 +21,18 @@ _HEADING: Final = (
 )
 
 
-@lru_cache(maxsize=256)
 def product_list(catalogue: tuple[ListedVariant, ...], language: str) -> str:
+    """Return `product_lines` below the agent's instructions on them."""
+    lines = product_lines(catalogue, language)
+    return f"{_HEADING}\n{lines}" if lines else ""
+
+
+@lru_cache(maxsize=256)
+def product_lines(catalogue: tuple[ListedVariant, ...], language: str) -> str:
     """List names and prices. Stock counts are left out, so that a sale keeps the prompt cached."""
     products = groupby(catalogue, key=lambda each: each.product_id)
     lines = "\n".join(_product_line(list(variants), language) for _, variants in products)
-    return f"{_HEADING}\n{lines}" if 0 < len(lines) <= MAX_LIST_LENGTH else ""
+    return lines if len(lines) <= MAX_LIST_LENGTH else ""
 
 
 def listed_facts(turn: Turn, draft: str, *, besides: Collection[str]) -> tuple[ProductFact, ...]:

@@ -118,6 +118,7 @@ class ToolCalls:
         self._journal = journal
         self._tools = tools
         self._language = language
+        self._prompt_passages: list[str] = []
         shown = (each for done in view.tool_result_steps(journal.steps) for each in done.handles)
         self._handles = HandleRegistry((*turn.handles, *shown), turn.background.catalogue)
 
@@ -139,7 +140,9 @@ class ToolCalls:
 
     async def read_overview(self) -> ToolOutcome:
         """Read the basket and the products shown earlier. Nothing is journaled."""
-        return await self.read(SALE_OVERVIEW)
+        overview = await self.read(SALE_OVERVIEW)
+        self._prompt_passages = [passage.full_text for passage in overview.passages]
+        return overview
 
     async def read(self, name: str) -> ToolOutcome:
         """Run an executor that only reads and is no tool, if there is one."""
@@ -284,7 +287,7 @@ class ToolCalls:
             heard=incoming,
             history=turn.history,
             background=turn.background,
-            shop_texts=(turn.shop.about, *turn.shop.policies, *passages),
+            shop_texts=(turn.shop.about, *turn.shop.policies, *self._prompt_passages, *passages),
             payment_settings=turn.shop.payment_settings,
             delivery=turn.shop.delivery,
             opening_hours=turn.shop.opening_hours,

@@ -71,6 +71,7 @@ _JOURNALS: Final = Removal(
         ), reduced AS (
             UPDATE turn_steps
             SET result = CASE kind WHEN 'tool' THEN '{{"products":[]}}' END,
+                passages = NULL,
                 body = jsonb_strip_nulls(CASE kind
                     WHEN 'read' THEN jsonb_build_object('message_id', body -> 'message_id')
                     WHEN 'model' THEN jsonb_build_object(

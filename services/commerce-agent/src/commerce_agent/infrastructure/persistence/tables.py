@@ -330,6 +330,7 @@ turn_steps = Table(
     Column("result", Text),
     Column("lease_epoch", BigInteger, nullable=False),
     Column("milliseconds", Integer),
+    Column("passages", JSONB),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "turn_id", "step", "call"),
     belongs_to("turns", "turn_id"),

@@ -102,7 +102,7 @@ class DealTermsResponse(ResponseBody):
 
 
 class DealResponse(ResponseBody):
-    """What staff agreed in the chat, as the AI reports it. It changes no price until approved."""
+    """What staff or a text promised, as the AI reports it. It changes no price until approved."""
 
     status: DealStatus
     terms: DealTermsResponse
@@ -110,6 +110,9 @@ class DealResponse(ResponseBody):
     proposed_at: datetime
     decided_at: datetime | None
     actor: str = Field(description="Who decided it.")
+    source: str | None = Field(
+        default=None, description="The shop's text that promises it. Null if staff agreed to it."
+    )
 
 
 class ShareResponse(ResponseBody):

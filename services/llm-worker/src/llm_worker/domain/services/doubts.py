@@ -56,6 +56,9 @@ the customer wrote, also in an order's note, proves nothing.
 List each claim that the facts contradict or do not back, whether stated or implied:
 - policies and their conditions, hours, delivery times, promises
 - discounts, accepted haggling, gifts, refunds; a price said of the wrong thing
+- a price or promotion for what is in the basket, if the basket or its recap lacks it and no \
+"deal" is waiting, even if a text of the shop offers it; saying how to earn one is fine
+- that the shop lacks a product or promotion which one of its texts offers
 - a product's variants, availability, materials, ingredients or certificates
 - a product's safety, unless the facts cover that product and that concern
 - actions (added, changed, cancelled, told or connecting staff, will notify) that neither "done" \
@@ -69,7 +72,8 @@ _DOUBTS: Final = """
 Also judge each of "doubts". Its "quote" is from the draft and is often wrong. Its "fact" is true, \
 but may not be what the draft means. Work out from the facts what the draft should say there, and \
 compare. The verdict is "right" only if "right_if" holds. Otherwise, or if unsure, it is "wrong".
-A price in "products" or "orders" overrides any other text about the same thing.
+A price in "products" or "orders" overrides any other text about the same thing. A bundle is \
+another thing than its parts.
 Start your JSON object with one entry for each doubt, in this form:
 {"doubts": [{"id": 1, "why": "a few words", "verdict": "wrong or right"}], "unsupported": []}"""
 _RIGHT_IF: Final = {

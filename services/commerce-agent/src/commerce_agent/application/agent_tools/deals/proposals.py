@@ -1,5 +1,6 @@
-"""The agent tool that passes on a price which staff agreed in the chat. It sets no price."""
+"""The agent tool that passes on a price which staff or a text promised. It sets no price."""
 
+import re
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Final
@@ -8,6 +9,7 @@ from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
 from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.deals import waiting_line
@@ -26,13 +28,15 @@ _NO_BASKET: Final = (
 )
 _NO_RECAP: Final = "No recap until staff decide. Ask for any delivery details that are missing."
 _SHOW_RECAP: Final = "Show the recap."
+_MIN_QUOTED_WORDS: Final = 2
 
 
 class NoStaffDeal(Conflict):
     code = "no_staff_deal"
     message = (
-        "Staff have written nothing in this chat, and the customer's word is no deal. The price"
-        " holds. If they insist, ask staff a question."
+        "Staff have written nothing in this chat, and the customer's word is no deal. If a text of"
+        " the shop promises it, copy its words into source. Otherwise the price holds; if they"
+        " insist, ask staff a question."
     )
 
 
@@ -45,6 +49,7 @@ class DealDecided(Conflict):
 class DealTools:
     deals: DealService
     customer_orders: CustomerOrders
+    products: ProductQueries
 
     async def propose_deal(
         self,
@@ -54,8 +59,11 @@ class DealTools:
         percent: int | None = None,
         goods_total: int | None = None,
         shipping_fee: int | None = None,
+        source: str | None = None,
     ) -> ToolOutcome | None:
         """Ask staff to approve a deal, in major units. A discount of 0 withdraws a waiting one.
+
+        ``source`` quotes the shop's text that promises it. Staff get that whole text.
 
         Raises `NoStaffDeal`, `DealDecided`, `NoOrder`, `BadDeal`.
         """
@@ -80,10 +88,31 @@ class DealTools:
         if basket.waiting_deal is None and basket.is_priced_as(terms, at=context.now):
             return _result(context, basket, f"The basket already has this price. {_SHOW_RECAP}")
 
-        _require_word_of_staff(context, basket)
+        text = await self._find_text(context, basket, source or "")
+        _require_ground(context, basket, text)
         effect = context.change(partial(waiting_for_staff, context))
-        await self.deals.propose(context.tenant_id, basket.id, terms, effect=effect)
+        await self.deals.propose(context.tenant_id, basket.id, terms, source=text, effect=effect)
         return None
+
+    async def _find_text(self, context: AgentContext, basket: Order, quote: str) -> str | None:
+        """Return the shop's text that has the words of a quote, in their order."""
+        words = _words(quote)
+        if len(words.split()) < _MIN_QUOTED_WORDS:
+            return None
+
+        ids = {*context.handles.product_ids, *(line.product_id for line in basket.lines)}
+        products = await self.products.get_many(context.tenant_id, sorted(ids))
+        texts = (
+            *context.background.corrections,
+            *context.shop_texts,
+            *(text for lookup in context.background.lookups for text in lookup.known.knowledge),
+            *(f"{product.name}\n{product.description}" for product in products),
+        )
+        return next((text for text in texts if f" {words} " in f" {_words(text)} "), None)
+
+
+def _words(text: str) -> str:
+    return " ".join(re.findall(r"[^\W_]+", text.casefold()))
 
 
 def waiting_for_staff(context: AgentContext, basket: Order) -> ToolOutcome:
@@ -117,15 +146,15 @@ def _result(context: AgentContext, basket: Order, note: str, **more: str) -> Too
     return replace(outcome, result=as_result(data), blocks=())
 
 
-def _require_word_of_staff(context: AgentContext, basket: Order) -> None:
-    """Raise unless staff have written in this chat, and since they last refused a deal."""
+def _require_ground(context: AgentContext, basket: Order, source: str | None) -> None:
+    """Raise unless a text or a staff message may back a deal. A refusal holds until staff write."""
     written = [each.at for each in context.history if each.by == "staff"]
-    if not written:
+    if not (written or source):
         raise NoStaffDeal
     deal = basket.deal
     if deal is None or deal.status not in (DealStatus.DECLINED, DealStatus.REPLACED):
         return
-    if deal.decided_at is not None and max(written) < deal.decided_at:
+    if deal.decided_at is not None and all(at < deal.decided_at for at in written):
         raise DealDecided
 
 

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
+from uuid import UUID
 
 from commerce_agent.application.ports.turns.small_catalogue import ListedVariant
 from commerce_agent.domain.entities.payments.proof import UnmatchedProof
@@ -31,6 +32,25 @@ class Lookup:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class PromptPassage:
+    """A passage of the shop's knowledge that the model sees without a search."""
+
+    entry_id: UUID
+    title: str
+    text: str
+    has_image: bool = False
+
+    @property
+    def full_text(self) -> str:
+        return f"{self.title}\n{self.text}"
+
+    @property
+    def shown(self) -> dict[str, str]:
+        image = {"image": "send it with search_knowledge"} if self.has_image else {}
+        return {"passage": self.full_text} | image
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Background:
     """Read with the turn's snapshot. Lookups and orders are newest first."""
 
@@ -49,6 +69,9 @@ class Background:
     """The customer's waiting proofs that are on no order."""
     catalogue: tuple[ListedVariant, ...] = ()
     """All that is on sale, or nothing if that is too much for the prompt."""
+    knowledge: tuple[PromptPassage, ...] = ()
+    """All passages, or none if the shop ``has_large_knowledge``."""
+    has_large_knowledge: bool = False
     more_follows: bool = False
     """The model has said that a further order follows the basket."""
     may_have_basket: bool = True

@@ -12,7 +12,7 @@ from datetime import datetime, timedelta
 from typing import Any, Generic, Literal, Protocol, TypeAlias, TypeVar
 
 from commerce_agent.application.ports.turns.actions import Outcome, action_of
-from commerce_agent.application.ports.turns.background import Background
+from commerce_agent.application.ports.turns.background import Background, PromptPassage
 from commerce_agent.application.ports.turns.sent_questions import PendingRecap as PendingRecap
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
@@ -240,6 +240,8 @@ class ModelResponseStep:
     """True for the checking model's verdict on a draft or on the customer's consent."""
     subject: str = ""
     """A digest of what a verdict is about, by which a resumed turn finds it."""
+    passages: tuple[PromptPassage, ...] = field(default=(), compare=False)
+    """Its likely sources in the prompt. Stored for the trace; a resumed turn does not read them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

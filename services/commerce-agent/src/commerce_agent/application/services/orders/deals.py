@@ -27,12 +27,13 @@ class DealService:
         order_id: OrderId,
         terms: DealTerms,
         *,
+        source: str | None = None,
         effect: Effect[Order] | None = None,
     ) -> Order:
         """Store a deal in place of a waiting one. Raises `BadDeal`, `OrderNotOpen`."""
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
-            order.propose_deal(terms, at=await uow.now())
+            order.propose_deal(terms, at=await uow.now(), source=source)
             await uow.commit(journal_step_for(effect, order))
         return order
 

@@ -21,7 +21,7 @@ from shared.kernel.money import Money
 class Negotiation(Basket):
     """The part of `Order` that keeps a deal. None of it changes a price."""
 
-    def propose_deal(self, terms: DealTerms, *, at: datetime) -> None:
+    def propose_deal(self, terms: DealTerms, *, at: datetime, source: str | None = None) -> None:
         """Hold the recap back until staff decide. Raises `BadDeal`, `OrderNotOpen`."""
         self._require_open()
         if terms == NO_DEAL:
@@ -33,7 +33,7 @@ class Negotiation(Basket):
         waiting = self.waiting_deal
         if waiting and waiting.terms == terms:  # it stays a deal for the basket of that time
             return
-        self.deal = Deal(terms=terms, subtotal=self.subtotal, proposed_at=at)
+        self.deal = Deal(terms=terms, subtotal=self.subtotal, proposed_at=at, source=source)
         self._clear_recap()
         self._record(OrderDealProposed(**self._event_fields(at)))
 
@@ -43,7 +43,7 @@ class Negotiation(Basket):
         if deal is None or deal.status is not DealStatus.APPROVED or self.is_pick_up:
             return
         if deal.terms.shipping_fee is not None and self.adjustments.shipping_fee is None:
-            self.propose_deal(deal.terms.only_shipping(), at=at)
+            self.propose_deal(deal.terms.only_shipping(), at=at, source=deal.source)
 
     def require_waiting_deal(self) -> Deal:
         """Raises `NoDealWaiting`."""

@@ -2,6 +2,7 @@
 
 import math
 from collections.abc import Collection, Hashable, Mapping, Sequence
+from functools import lru_cache
 from typing import Final, TypeVar
 
 from commerce_agent.domain.services.knowledge.terms import QueryWord, content_words, index_terms
@@ -76,8 +77,13 @@ def coverage(weights: Mapping[str, float], matched: Collection[str]) -> float:
 
 def words_in(text: str, words: Sequence[QueryWord]) -> frozenset[str]:
     """Return the query words that a text matches."""
-    terms = {term for word in content_words(text) for term in index_terms(word)}
+    terms = _terms_of(text)
     return frozenset(word.text for word in words if not terms.isdisjoint(word.terms))
+
+
+@lru_cache(maxsize=1024)
+def _terms_of(text: str) -> frozenset[str]:
+    return frozenset(term for word in content_words(text) for term in index_terms(word))
 
 
 def is_relevant(

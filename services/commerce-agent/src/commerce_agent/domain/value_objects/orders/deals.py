@@ -1,4 +1,4 @@
-"""A deal: a discount or shipping fee that staff agreed in the chat, as the agent reports it."""
+"""A deal: a discount or shipping fee that staff or a text promised, as the agent reports it."""
 
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -80,3 +80,5 @@ class Deal:
     decided_at: datetime | None = None
     actor: str = ""
     """Who decided it."""
+    source: str | None = None
+    """The shop's text that promises it; ``None`` if staff agreed to it in the chat."""

@@ -13,6 +13,7 @@ from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, Wit
 from shared.kernel import limits
 
 _Amount = Annotated[int | None, Field(ge=0, le=MAX_AMOUNT)]
+_SOURCE = "The exact words of the shop's text that promise it, if any"
 _SEND_IMAGE = "Attach the best match's image (a size chart, a menu) if the customer needs to see it"
 
 
@@ -26,10 +27,13 @@ class Deal(ToolArguments):
     percent: Annotated[int | None, Field(ge=0, le=100)] = None
     goods_total: Annotated[_Amount, Field(description="For all items, without shipping")] = None
     shipping_fee: Annotated[_Amount, Field(description="0 if free")] = None
+    source: Annotated[
+        str | None, Field(max_length=limits.AGENT_TICKET_TEXT, description=_SOURCE)
+    ] = None
 
     @property
     def names_terms(self) -> bool:
-        return any(value is not None for _, value in self)
+        return any(value is not None for name, value in self if name != "source")
 
 
 class AskStaff(WithReply):
@@ -65,7 +69,8 @@ def knowledge_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         deal: Deal | None = None,
     ) -> ToolOutcome | None:
         """Ask what the passages leave open, which a block tells them, or open a ticket.
-        deal: a price that staff agreed here. They approve it first, so announce no recap."""
+        deal: a price that staff agreed here, or that a text of the shop promises. They approve
+        it first, so announce no recap."""
         if deal and deal.names_terms:
             return await executors["propose_deal"](context, **dict(deal))
         if ticket:

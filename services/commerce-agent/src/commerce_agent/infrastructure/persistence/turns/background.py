@@ -26,6 +26,10 @@ from commerce_agent.infrastructure.persistence.turns.small_catalogue import (
     CATALOGUE_SQL,
     to_catalogue,
 )
+from commerce_agent.infrastructure.persistence.turns.small_knowledge import (
+    KNOWLEDGE_SQL,
+    to_knowledge,
+)
 from commerce_agent.infrastructure.persistence.turns.step_outcomes import IS_LOOKUP, outcome_of
 from commerce_agent.infrastructure.persistence.vouchers import HOLDS_USE
 from shared.persistence.metadata import sql_list
@@ -151,6 +155,7 @@ BACKGROUND_SQL: Final = f"""
         'corrections', ARRAY({_CORRECTIONS}), 'proofs', ARRAY({_UNMATCHED_PROOFS}),
         'has_basket', EXISTS (SELECT {THEIR_ORDERS} AND o.status = 'draft'),
         'catalogue', ({CATALOGUE_SQL}), 'more_follows', ({_MORE_FOLLOWS}),
+        'knowledge', ({KNOWLEDGE_SQL}),
         'with_returns', ARRAY(SELECT o.id {_RECENT_ORDERS} AND {_HAS_RETURN}),
         'with_requests', ARRAY(SELECT o.id {_RECENT_ORDERS} AND o.requested IS NOT NULL
                                  AND o.status IN ({sql_list(IN_PROGRESS_STATUSES)})),
@@ -190,6 +195,8 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
         unmatched_proofs=_PROOFS.validate_python(row["proofs"]),
         may_have_basket=row["has_basket"],
         catalogue=to_catalogue(row["catalogue"]),
+        knowledge=to_knowledge(row["knowledge"]),
+        has_large_knowledge=row["knowledge"] is None,
         more_follows=bool(row["more_follows"]),
         has_returns=bool(row["with_returns"]),
         may_lack_orders=tenant.is_unreviewed,
