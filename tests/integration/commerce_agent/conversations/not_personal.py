@@ -47,7 +47,7 @@ COLUMNS = {
     "ticket_comments": "author",
     "ticket_events": "name actor",
     "tickets": "opened_by source_key",
-    "turn_steps": "name",
+    "turn_steps": "name passages",
     "turns": "outcome llm_config_name model prompt_version",
     # Jobs are the API caller's own. Of the staff assistant's, the prompt and result are erased
     "job_attempts": "agent config_name model outcome error",

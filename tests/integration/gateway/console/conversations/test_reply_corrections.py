@@ -264,9 +264,8 @@ async def test_no_other_customers_turn_gets_her_words(cafe):
     assert await cafe.entries() == [(RIGHT, RIGHT)]
 
 
-async def test_an_amount_that_no_model_judged_is_no_fact_of_every_turn(cafe):
+async def test_an_amount_that_no_model_judged_is_knowledge_that_overrides_nothing(cafe):
     fee = "Ongkir ke Bandung Rp10.000"
-    safe = "Saya cek dulu, Kak."
     url = f"/console/inbox/{await cafe.turn('kirim ke bandung?', 'Bisa.')}/correction"
     owner = await cafe.member()
     assert "Not saved yet" in (await cafe.http.post(url, data={"text": fee}, headers=owner)).text
@@ -277,9 +276,10 @@ async def test_an_amount_that_no_model_judged_is_no_fact_of_every_turn(cafe):
     edited = await cafe.rest("PATCH", f"/knowledge/{judged['entry_id']}", {"text": fee})
     assert edited.is_success
 
-    await cafe.turn("ongkirnya?", fee, safe)
+    await cafe.turn("ongkirnya?", "Saya cek dulu, Kak.")
 
-    assert (await cafe.env.bubbles())[-1] == safe
+    assert fee in cafe.prompt()
+    assert "overrides other passages" not in cafe.prompt()
 
 
 async def test_among_many_corrections_a_turn_gets_those_about_its_message(cafe):
@@ -289,8 +289,9 @@ async def test_among_many_corrections_a_turn_gets_those_about_its_message(cafe):
 
     await cafe.turn("musalanya di mana", "Di lantai dua.")
 
-    assert "Musala di lantai dua." in cafe.prompt()
-    assert "wifi wifi" not in cafe.prompt()
+    _, corrections = cafe.prompt().split("overrides other passages")
+    assert "Musala di lantai dua." in corrections
+    assert "wifi wifi" not in corrections
 
 
 async def test_manner_becomes_a_standing_instruction_in_the_place_of_the_earlier_result(cafe):

@@ -103,7 +103,7 @@ class ReplyCorrections:
         """Save or revise a reply's correction, and its AI test.
 
         An empty text takes a staff message as it is. With ``as_knowledge`` nothing judges the
-        text, so it becomes an entry that only a search finds, whatever it is about.
+        text, so it becomes an entry that overrides no other, whatever it is about.
 
         Raises the errors of `read`, and `TextMissing`, `BadText`, `KnowledgeFull`.
         """
