@@ -68,7 +68,6 @@ def test_a_district_and_its_city_settle_the_region(address, region):
         ("Jl. Braga 5", [HOME]),
         ("Jl. Kenanga No. 7 Singaraja", [HOME]),
         ("Jl. Kenanga No. 9 Kel. Remu Selatan", [HOME]),
-        ("Jl. Juanda 5, Dago", ["Dago, Coblong, Kota Bandung"]),
         ("Jl. Kenanga No. 14, Makasar", ["Kota Makassar", "Makasar, Kota Jakarta Timur"]),
         ("Jl. Kenanga 3 Muara Labuh Padang Aro", [HOME, "Kota Padang"]),
         ("Jl. Kenanga No. 8 Desa Kolor Kec. Wonokromo", [HOME, "Wonokromo, Kota Surabaya"]),
@@ -81,6 +80,59 @@ def test_less_than_that_leaves_the_choice_to_the_customer(address, choices):
 
     assert not BY_CITY.settles(places_of(delivery))
     assert offered(BY_CITY, delivery)[:2] == choices
+
+
+def shop_in(home, *cities, basic=BASIC):
+    return RegionChooser(DeliveryRules(home_city=home, zones=zones(home, *cities)), basic)
+
+
+@pytest.mark.parametrize(
+    ("address", "city", "is_asked"),
+    [
+        ("Rumah no 12 pinggir jalan, cat krem (pinggir jalan)", "Kabupaten Bengkalis", True),
+        ("Dsn Kayen, Ds Kayen RT 1 RW 2", "Kabupaten Pati", True),
+        ("Kayen RT 1, Kayen", "Kabupaten Pati", True),
+        ("Ds Kayen RT 1, Kec. Kayen", "Kabupaten Pati", False),
+        ("Kayen, Kayen, Pati", "Kabupaten Pati", False),
+        ("Jl. Kemang Raya No. 5, Bangka", "Kabupaten Bangka", True),
+        ("Jl. Mawar 5, Manggarai", "Kabupaten Manggarai", True),
+        ("Jl. Mawar 5, Kab. Bangka", "Kabupaten Bangka", False),
+        ("Gang Mawar 3, Wedomartani, Depok", "Kota Depok", True),
+        ("Jl. Margonda 3, Depok, pagar hitam", "Kota Depok", False),
+        ("Jl. Darmo 5, Surabaya", "Kota Surabaya", False),
+    ],
+)
+def test_one_name_proves_no_place_that_has_a_likely_namesake(address, city, is_asked):
+    assert shop_in(HOME, city).read(to(address)).needs_region is is_asked
+
+
+def test_a_namesake_in_the_home_city_is_offered_first():
+    shop = shop_in("Kabupaten Sleman")
+    delivery = shop.read(to("Gang Mawar 3, Depok"))
+
+    assert delivery.needs_region
+    assert offered(shop, delivery) == ["Depok, Kabupaten Sleman", "Kota Depok"]
+
+
+@pytest.mark.parametrize(
+    ("address", "proposed", "flat_fee", "region"),
+    [
+        ("Jl. Riau 5 Baranangsiang", "", 50_000, "Bogor Timur, Kota Bogor"),
+        ("Jl. Riau 5, Kel. Bantarjati, pagar hitam", "Bogor", 50_000, "Bogor Utara, Kota Bogor"),
+        ("Jl. Riau 5 Baranangsiang", "Bandung Barat", 50_000, ""),
+        ("Jl. Baranangsiang 5", "", 50_000, ""),
+        ("Jl. Riau 5, Sukadamai", "", 50_000, ""),
+        ("Jl. Riau 5, Sukadamai", "", 0, "Tanah Sareal, Kota Bogor"),
+    ],
+)
+def test_a_village_of_the_home_city_needs_no_city(address, proposed, flat_fee, region):
+    shop = shop_in("Kota Bogor", basic=ShippingRule(flat_fee=flat_fee))
+    assert shop.read(to(address), find_places(proposed)).region == region
+
+
+def test_the_only_city_with_zones_stands_for_a_missing_home_city():
+    shop = RegionChooser(DeliveryRules(zones=zones("Kota Bogor")), BASIC)
+    assert shop.read(to("Jl. Riau 5, Baranangsiang")).region == "Bogor Timur, Kota Bogor"
 
 
 def test_places_with_one_fee_get_neither_a_question_nor_a_name():

@@ -37,6 +37,14 @@ class AddressPath:
         return {Level.DISTRICT, Level.CITY} <= {level for level, _ in self.names}
 
     @property
+    def only_name(self) -> tuple[Level, Mention] | None:
+        """Its one name. Written twice it is still one, unless a title says what the second is."""
+        _, own = self.names[0]
+        is_repeated = all(e.name == own.name and not e.has_title for _, e in self.names[1:])
+        is_two_regions = len(self.names) > 1 and self.has_titled_district
+        return self.names[-1] if is_repeated and not is_two_regions else None
+
+    @property
     def has_titled_district(self) -> bool:
         return any(level is Level.DISTRICT and name.has_title for level, name in self.names)
 

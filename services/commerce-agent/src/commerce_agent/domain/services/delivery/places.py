@@ -21,7 +21,7 @@ from commerce_agent.domain.services.delivery.regions import (
     name_key,
     official_regions,
     postal_codes,
-    villages_named_as_districts,
+    villages_with_shared_names,
 )
 from commerce_agent.domain.value_objects.delivery import Delivery
 
@@ -56,7 +56,9 @@ class Reading:
     unexplained: tuple[str, ...] = ()
     """The words that may name a place, and name none of these."""
     namesakes: tuple[Place, ...] = ()
-    """What else a district's name on its own may mean: a misspelt city, or a village."""
+    """What else a name on its own is likely to mean: a misspelt city, a district or a village."""
+    local_namesakes: tuple[Place, ...] = ()
+    """All smaller places of that name. One is likely if the shop is in its city."""
 
 
 def find_places(address: str) -> tuple[Place, ...]:
@@ -97,13 +99,15 @@ def read_places(address: str) -> Reading:
 
     unexplained = _unexplained_words(words, [*best, *rivals])
     is_certain = bool(best) and all(_is_certain(path, words, unexplained) for path in best)
-    namesakes = [Place(region) for path in best for region in _namesakes(path)]
+    namesakes = [Place(region) for path in best for region in _namesakes(path, words)]
+    local_namesakes = [Place(region) for path in best for region in _smaller_namesakes(path)]
     return Reading(
         _outermost_places(regions, words.postal_code),
         is_certain=is_certain,
         has_district_and_city=any(path.has_district_and_city for path in best),
         unexplained=unexplained,
         namesakes=tuple(dict.fromkeys(namesakes)),
+        local_namesakes=tuple(dict.fromkeys(local_namesakes)),
     )
 
 
@@ -134,7 +138,7 @@ def _villages_also_meant(path: AddressPath) -> Sequence[Region]:
     """Return the villages that a district's name with nothing else may as well mean."""
     (level, name), *around = path.names
     if level is Level.DISTRICT and name.may_be_village and not around:
-        return villages_named_as_districts().get(name.name, ())
+        return villages_with_shared_names().get(name.name, ())
     return ()
 
 
@@ -159,7 +163,8 @@ def _is_certain(path: AddressPath, words: AddressWords, unexplained: Sequence[st
     """Check for a district with a second name, or else for names that are clearly whole."""
     names = [name for _, name in path.names]
     if any(level is Level.DISTRICT for level, _ in path.names):
-        return len(names) > 1 or names[0].name.isdecimal() or not unexplained
+        has_second_name = path.has_district_and_city or not path.only_name
+        return has_second_name or names[0].name.isdecimal() or not unexplained
     if len(names) > 1 and any(name.has_title for name in names[1:]):
         return True
     beside = {name.span.stop for name in names}
@@ -169,12 +174,40 @@ def _is_certain(path: AddressPath, words: AddressWords, unexplained: Sequence[st
     return is_whole and not any(name.follows for level, name in path.names if level <= Level.CITY)
 
 
-def _namesakes(path: AddressPath) -> list[Region]:
-    (level, name), *around = path.names
-    if around or level is not Level.DISTRICT:
+def _namesakes(path: AddressPath, words: AddressWords) -> list[Region]:
+    """Return the other regions that a path's only name is likely to mean."""
+    if path.only_name is None or path.has_district_and_city:
         return []
-    villages = villages_named_as_districts().get(name.name, ())
-    return [e for e in (*cities_spelt_like(name.name), *villages) if not e.contains(path.region)]
+    level, name = path.only_name
+    smaller = _smaller_namesakes(path)
+    if level is Level.DISTRICT:
+        cities = [city for city in cities_spelt_like(name.name) if not city.contains(path.region)]
+        return [*cities, *smaller]
+
+    districts = [region for region in smaller if region.level is Level.DISTRICT]
+    if all(region.name.startswith("Kabupaten") for region in name.regions if region.level <= level):
+        # People who leave out their city mostly live in one: Bangka is also a part of Jakarta.
+        return [e for e in smaller if e in districts or e.ancestor(Level.CITY).is_city]
+    # A kota is better known than its namesakes, but "Wedomartani, Depok" is no part of it.
+    follows_unknown_name = any(at < name.span.start for at in words.open_words.keys() - path.words)
+    return districts if follows_unknown_name else []
+
+
+def _smaller_namesakes(path: AddressPath) -> list[Region]:
+    """Return the districts and villages elsewhere that have a path's only name."""
+    if path.only_name is None:
+        return []
+    level, name = path.only_name
+    if name.has_title and level <= Level.CITY:
+        return []
+    meant = [region for region in name.regions if region.level <= Level.CITY]
+    districts = [region for region in name.regions if region.level is Level.DISTRICT]
+    villages = villages_with_shared_names().get(name.name, ())
+    return [
+        region
+        for region in (*districts, *villages)
+        if not (region.contains(path.region) or any(city.contains(region) for city in meant))
+    ]
 
 
 def _best(paths: Sequence[AddressPath]) -> list[AddressPath]:

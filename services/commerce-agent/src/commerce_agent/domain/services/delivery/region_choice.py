@@ -6,6 +6,7 @@ from typing import Final
 
 from commerce_agent.domain.services.delivery.places import (
     Place,
+    Reading,
     find_places,
     may_be_street,
     overlap,
@@ -18,6 +19,7 @@ from commerce_agent.domain.services.delivery.regions import (
     cities_spelt_like,
     find_region,
     name_key,
+    villages_with_shared_names,
 )
 from commerce_agent.domain.services.delivery.routes import (
     MAX_CHOICES,
@@ -52,12 +54,14 @@ class RegionChooser:
         reading = read_places(delivery.address)
         if not self.rules.needs_place:
             return delivery.without_region(needs_region=not reading.places)
-        if not reading.is_certain:
+        places = reading.places if reading.is_certain else self._home_village(delivery)
+        if not places:
             return delivery.without_region(needs_region=True)
-        rivals = list(reading.namesakes)
-        if not reading.has_district_and_city:
-            rivals += [e for e in proposed if not overlap([e], reading.places)]
-        return self._in_one_of(delivery, reading.places, rivals)
+        rivals = self._namesakes(reading)
+        is_supported = not reading.is_certain and overlap(proposed, places)
+        if not (reading.has_district_and_city or is_supported):
+            rivals += [e for e in proposed if not overlap([e], places)]
+        return self._in_one_of(delivery, places, rivals)
 
     def assume(self, delivery: Delivery, *, may_be_home: bool = True) -> Delivery:
         """Take the likeliest region of an address that came as text only, as from the API.
@@ -142,6 +146,44 @@ class RegionChooser:
         places = places_of(delivery) if self.rules.home_city else ()
         return bool(places) and not any(self._is_home(each.region) for each in places)
 
+    def _home_village(self, delivery: Delivery) -> tuple[Place, ...]:
+        """Return the village of the home city that an address names, if it names no other place.
+
+        A common name counts only if the shop delivers to no other village of that name.
+        """
+        reading = read_places(delivery.address)
+        is_far = self.basic.origin is not None and self._has_distant_pin(delivery)
+        if reading.places or is_far or _misspelt_cities(reading):
+            return ()
+        found = _within(delivery.address, self._homes() or self._only_served_city())
+        if len(found) != 1:
+            return ()
+        village = found[0].region
+        namesakes = villages_with_shared_names().get(name_key(village.name), ())
+        return () if any(e != village and self._may_serve(e) for e in namesakes) else found
+
+    def _only_served_city(self) -> tuple[Place, ...]:
+        """Return the city, with its regency, in which all of the shop's places lie."""
+        served = (place for entry in self.rules.served_places for place in find_places(entry))
+        cities = {place.region.ancestor(Level.CITY) for place in served}
+        return tuple(map(Place, cities)) if len({city.bare_name for city in cities}) == 1 else ()
+
+    def _may_serve(self, region: Region) -> bool:
+        try:
+            route_to([Place(region)], self.rules, self.basic)
+        except OutsideDeliveryArea:
+            return False
+        except PlaceUnclear:
+            pass
+        return True
+
+    def _namesakes(self, reading: Reading) -> list[Place]:
+        """List what else an address may mean in this shop. Its own city's name means that city."""
+        if any(place in self._homes() for place in reading.places):
+            return []
+        at_home = [place for place in reading.local_namesakes if self._is_home(place.region)]
+        return [*reading.namesakes, *at_home]
+
     def _in_one_of(
         self, delivery: Delivery, places: Sequence[Place], rivals: Sequence[Place]
     ) -> Delivery:
@@ -159,11 +201,12 @@ class RegionChooser:
 
     def _candidates(self, delivery: Delivery) -> Iterator[Place]:
         reading = read_places(delivery.address)
-        yield from sorted((*reading.places, *reading.namesakes), key=lambda e: e.region.level)
+        yield from sorted(
+            (*reading.places, *self._namesakes(reading)), key=lambda e: e.region.level
+        )
         if reading.is_certain and not may_be_street(delivery.address):
             return
-        for word in reading.unexplained:
-            yield from map(Place, cities_spelt_like(name_key(word)))
+        yield from _misspelt_cities(reading)
         names_home = any(self._is_home(each.region) for each in reading.places)
         if not (names_home or self._has_distant_pin(delivery)):
             yield from _within(delivery.address, self._homes()) or self._home_city()
@@ -203,6 +246,11 @@ class RegionChooser:
 
     def _is_home(self, region: Region) -> bool:
         return any(each.region.contains(region) for each in self._homes())
+
+
+def _misspelt_cities(reading: Reading) -> list[Place]:
+    keys = map(name_key, reading.unexplained)
+    return [Place(city) for key in keys for city in cities_spelt_like(key)]
 
 
 def _has_own_name(place: Place) -> bool:

@@ -15,6 +15,7 @@ from typing import Final
 
 SIMILAR_SPELLING: Final = 0.88
 """The least `difflib` ratio at which one name is taken for a misspelling of another."""
+_MAX_VILLAGES_OF_RARE_NAME: Final = 3
 _TITLE: Final = re.compile(r"^(?:Kota|Kabupaten|Daerah Khusus Ibukota|Daerah Istimewa) ")
 _NICKNAMES: Final = {
     "11": "nad nanggroeacehdarussalam",
@@ -203,10 +204,14 @@ def official_regions() -> Mapping[str, Region]:
 
 
 @cache
-def villages_named_as_districts() -> Mapping[str, list[Region]]:
-    """Return the villages that have the name of any district, by their `name_key`."""
+def villages_with_shared_names() -> Mapping[str, list[Region]]:
+    """Return the villages that have a common name or a larger region's, by their `name_key`."""
     districts = [each for each in _regions().values() if each.level is Level.DISTRICT]
-    return {key: each for key, each in _villages(districts).items() if regions_named(key)}
+    return {
+        key: villages
+        for key, villages in _villages(districts).items()
+        if regions_named(key) or len(villages) > _MAX_VILLAGES_OF_RARE_NAME
+    }
 
 
 def _villages(districts: Iterable[Region]) -> Mapping[str, list[Region]]:
