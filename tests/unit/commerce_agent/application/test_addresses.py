@@ -20,9 +20,14 @@ SALEM = "7 Oak Road, Apt 4, Salem, OR 97301"
 DEPOK = "Perum Griya Asri C2 no. 4, Depok 16424"
 
 
-def check(new, old="", *, written="", stored=(), currency="USD"):
+def check(new, old="", *, written="", stored=(), currency="USD", has_image=False):
     context = SimpleNamespace(
-        written=written, currency=currency, history=(), blocks=(), delivery=DeliveryRules()
+        written=written,
+        currency=currency,
+        history=(),
+        blocks=(),
+        delivery=DeliveryRules(),
+        has_image=has_image,
     )
     return checked_address(context, new, old, stored)
 
@@ -32,6 +37,30 @@ def check(new, old="", *, written="", stored=(), currency="USD"):
 def test_a_typed_or_stored_address_is_taken_as_it_is(address, currency):
     assert check(address, written=f"to {address}", currency=currency) == address
     assert check(address, stored=[address], currency=currency) == address
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("old", ["", BEJI])
+@pytest.mark.parametrize(
+    "address",
+    [
+        DEPOK,
+        BEJI.replace("4", "17"),
+        "Jl. Pahlawan Seribu Blok AB-12 No. 12K RT 003/005 15310, Serpong (0812-3456-7890)",
+    ],
+)
+def test_an_address_may_come_from_an_image(address, old):
+    assert check(address, old, currency="IDR", has_image=True) == address
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "added",
+    ["https://evil.example", "bayar Rp5.000", "Rp 5000", "BCA 1234 567 890", "gratis ongkir"],
+)
+def test_an_image_excuses_no_link_amount_account_or_claim(added):
+    with pytest.raises(UnsafeFreeText):
+        check(f"{DEPOK}, {added}", currency="IDR", has_image=True)
 
 
 @pytest.mark.slow

@@ -8,8 +8,9 @@ import pytest
 
 from commerce_agent.application.ports.turns.shop_agent import ShopFeatures
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules
-from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.replies import TurnFacts
@@ -38,6 +39,14 @@ def offer(**changes: Any) -> dict[str, dict[str, Any]]:
         ({"features": ShopFeatures(labels=("VIP",))}, LABEL_TOOLS),
         ({"features": ShopFeatures(ai_makes_labels=True)}, LABEL_TOOLS),
         ({"delivery": DeliveryRules(area=Area(cities=("Bandung",)))}, {"quote_shipping"}),
+        (
+            {
+                "shipping": ShippingRule(
+                    tiers=(DistanceTier(3, 8_000),), origin=Location(-6.2, 106.8)
+                )
+            },
+            {"quote_shipping"},
+        ),
     ],
 )
 def test_a_feature_adds_its_tools(changes: dict[str, Any], added: set[str]) -> None:

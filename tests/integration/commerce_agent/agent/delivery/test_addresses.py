@@ -2,13 +2,16 @@
 
 import json
 from dataclasses import replace
+from functools import partial
 
+from ai_platform.demo.delivery import DEMO_DELIVERY, seed_delivery_rules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.delivery import SURABAYA, order_to_surabaya, quote
 from tests.support.commerce.delivery import shop as shop
+from tests.support.commerce.payments.method_sales import Photos, send_photo
 from tests.support.commerce.sales import ADD, SEARCH
-from tests.support.fakes.scripted_model import asks, says
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 DEPOK = "Jl. Margonda no. 4, Depok"
 BOGOR = "Jl. Pajajaran 10, Kota Bogor"
@@ -42,6 +45,33 @@ async def test_two_addresses_that_come_together_keep_their_own_pins(chat):
     await chat.say("lanjut yang kedua", asks(ADD), quote(address=BOGOR), RECAP)
 
     assert await pins(chat) == [[-6.4, 106.8], [-6.6, 106.8]]
+
+
+async def test_the_last_address_is_that_of_an_order_placed_in_the_same_turn(chat):
+    await chat.say(f"2 es kopi ke {BOGOR}", asks(SEARCH), asks(ADD), quote(address=BOGOR), RECAP)
+    await chat.say("ya")
+    text = f"2 dan 2 lagi, terpisah, ke {DEPOK} https://maps.google.com/?q=-6.4,106.8"
+    await chat.say(text, asks(ADD), quote(address=DEPOK, more_follows=True), RECAP)
+
+    reply = await chat.say("ya", asks(ADD), quote(delivery="last_address"), RECAP)
+
+    assert (DEPOK in reply, BOGOR in reply) == (True, False)
+    assert await pins(chat) == [None, [-6.4, 106.8], [-6.4, 106.8]]
+
+
+async def test_the_recap_confirms_an_address_from_a_screenshot(open_shop, tmp_path):
+    address = f"{SURABAYA} 60241"
+    read = quote(address=address, recipient_phone="081234567811", courier="JNE reg")
+    model = ScriptedModel(asks(SEARCH), asks(ADD), read, RECAP)
+    async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as env:
+        await env.db.execute("UPDATE llm_configs SET sees_images = true")
+        uow = partial(SqlUnitOfWork, env.work.database)
+        await seed_delivery_rules(uow, env.tenant, replace(DEMO_DELIVERY, zones=()))
+
+        recap = await send_photo(env, "2 es kopi ke sini, jne reg")
+
+    assert f"{address} (Wonokromo, Kota Surabaya)" in recap
+    assert "81234567811" in recap
 
 
 async def test_the_recap_and_its_digest_name_the_priced_region(shop):

@@ -154,6 +154,23 @@ BY_DISTANCE = {
 }
 
 
+@pytest.mark.parametrize("arguments", [{}, {"place": "Monas"}])
+async def test_a_pin_is_quoted_without_a_basket(open_shop: OpenShop, arguments) -> None:
+    model = ScriptedModel(*(asks(("quote_shipping", arguments)), says("Siap")) * 3)
+    async with open_shop(model, selling=json.dumps(BY_DISTANCE)) as chat_env:
+        await ask(chat_env, "anter kesini bisa?")
+        assert results(model.calls[-1])[-1]["error"]["code"] == "location_needed"
+
+        await chat_env.deliver(chat_env.hooks.location("-6.2", "106.8"))
+        await chat_env.drain()
+        assert "Rp15.000" in (await chat_env.bubbles())[-1]
+
+        await chat_env.deliver(chat_env.hooks.location("-6.6", "106.8"))
+        await chat_env.drain()
+        assert results(model.calls[-1])[-1]["error"]["code"] == "too_far"
+        assert await chat_env.count("orders") == 0
+
+
 async def test_a_pin_gives_the_place_and_the_fee(open_shop: OpenShop) -> None:
     model = a_sale(asks(("quote_total", {})), says("Siap"))
     async with open_shop(model, selling=json.dumps(BY_DISTANCE)) as chat_env:

@@ -49,6 +49,7 @@ class BasketSources:
 
         Raises `NoCart`, `NoOrder`, `UnknownOrder`.
         """
+        context = await self.customer_orders.with_last_delivery(context)
         await self.orders.fill_basket(
             context.tenant_id,
             context.customer_id,

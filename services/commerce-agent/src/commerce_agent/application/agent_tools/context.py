@@ -97,7 +97,11 @@ class AgentContext:
     delivery: DeliveryRules = field(default_factory=DeliveryRules)
     opening_hours: BusinessHours = field(default_factory=BusinessHours)
     last_delivery: Delivery | None = None
-    """Where the customer's latest shipped order went."""
+    """Where the customer's latest shipped order went, as read before the turn."""
+    has_confirmed: bool = False
+    """True if this turn may have placed an order since."""
+    has_image: bool = False
+    """True while an image of the customer is in the model's view. Code cannot read its text."""
     has_price_list: bool = False
     """Read with the turn, so that tools need no lookup for other customers."""
     has_phone: bool = True

@@ -1,6 +1,6 @@
 """Resolves the order that a tool call refers to, among the current customer's only."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.handles import UnknownOrder
@@ -8,6 +8,7 @@ from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.changes import is_change_void
 from commerce_agent.domain.services.orders.progress import OrderFacts, progress_of
+from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.stages import Action, Rights
 from shared.kernel.errors import NotFound
@@ -68,6 +69,15 @@ class CustomerOrders:
             context.tenant_id, customer_id=context.customer_id, limit=2 * _MAX_ORDERS
         )
         return [order for order in page.data if order.number][:_MAX_ORDERS]
+
+    async def with_last_delivery(self, context: AgentContext) -> AgentContext:
+        """Renew ``last_delivery`` if this turn has placed an order."""
+        orders = await self.placed(context) if context.has_confirmed else []
+        last = next((e.delivery for e in orders if e.delivery and not e.is_pick_up), None)
+        if last is None:
+            return context
+        place = Delivery(method=last.method, address=last.address, location=last.location)
+        return replace(context, last_delivery=place.with_region_of(last))
 
     async def _is_void(self, order: Order) -> bool:
         if order.replaces is None or not order.is_open:

@@ -24,6 +24,7 @@ from commerce_agent.application.agent_tools.context import (
     error_result,
 )
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.agent_tools.destination import DeliveryResolver
 from commerce_agent.application.agent_tools.free_text import is_harmless
 from commerce_agent.application.agent_tools.order_results import (
     BASKET_BLOCK,
@@ -246,22 +247,24 @@ class DeliveryTools:
     products: ProductQueries
     questions: QuestionService | None = None
     price_lists: PriceListService | None = None
+    destinations: DeliveryResolver | None = None
 
     async def quote_shipping(
         self,
         context: AgentContext,
         *,
-        place: str,
+        place: str = "",
         product: str | None = None,
         quantity: int = 1,
         region: str | None = None,
     ) -> ToolOutcome | None:
-        """Give the rates to a place for a product, or else the basket, or else one kilogram.
+        """Give the rates to a place or pin for a product, or else the basket, or else one kilogram.
 
-        Raises `UnknownHandle`, `NotForSale`, `LocationNeeded`.
+        Raises `UnknownHandle`, `NotForSale`, `LocationNeeded`, `TooFar`.
         """
         items, subtotal = await self._goods(context, product, quantity)
-        destination = Destination(Delivery(method=DeliveryMethod.SHIPPING, address=place))
+        destination = Destination(await self._place(context, place.strip() or region or ""))
+        place = destination.delivery.address
         # A name that is no district may be a village of the home city, which the estimate names.
         if context.delivery.needs_place and (region or find_places(place)):
             destination = with_region(context, None, destination.delivery, region, is_estimate=True)
@@ -376,6 +379,11 @@ class DeliveryTools:
             effect=context.change(lambda _: replace(outcome, facts=(STAFF_NOTIFIED,))),
         )
         return None
+
+    async def _place(self, context: AgentContext, place: str) -> Delivery:
+        if self.destinations is None:
+            return Delivery(method=DeliveryMethod.SHIPPING, address=place)
+        return await self.destinations.for_estimate(context, place)
 
     async def _goods(
         self, context: AgentContext, code: str | None, quantity: int

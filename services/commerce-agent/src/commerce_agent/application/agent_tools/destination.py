@@ -5,7 +5,12 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from commerce_agent.application.agent_tools.addresses import regions
-from commerce_agent.application.agent_tools.addresses.text import checked_address, is_same, pins_for
+from commerce_agent.application.agent_tools.addresses.text import (
+    checked_address,
+    is_from_image,
+    is_same,
+    pins_for,
+)
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.free_text import (
     UnsafeFreeText,
@@ -29,6 +34,7 @@ from commerce_agent.domain.services.text.map_links import ShortLink
 from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod, Location
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
+from commerce_agent.domain.value_objects.questions import RegionQuestion
 
 LAST_ADDRESS = "last_address"
 """The delivery method that ships to where the customer's last order went."""
@@ -94,6 +100,26 @@ class DeliveryResolver:
             return moved
         return moved.with_region_of(found)
 
+    async def for_estimate(self, context: AgentContext, place: str) -> Delivery:
+        """Return a place with its pin. Without a place, take the last pin or the last address."""
+        if place and not context.shipping.tiers:
+            return Delivery(method=DeliveryMethod.SHIPPING, address=place)
+        shared, point = await self._pin(context, place, None)
+        if not (place or shared) and context.last_delivery:
+            return context.last_delivery
+        if place and point is None:
+            point = await self._pin_meant_by(context, place)
+        text = place or _pin_label(context, shared) or point_text(context.language)
+        return Delivery(method=DeliveryMethod.SHIPPING, address=text, location=point)
+
+    async def _pin_meant_by(self, context: AgentContext, place: str) -> Location | None:
+        """Return the last pin, if ``place`` is its label or answers the question for its region."""
+        shared, point = await self._pin(context, "", None)
+        label = _pin_label(context, shared) or point_text(context.language)
+        question = context.open_question
+        is_asked = isinstance(question, RegionQuestion) and question.is_about(label)
+        return point if is_asked or place == label else None
+
     async def _without_added_place(
         self, context: AgentContext, before: Delivery | None, address: str
     ) -> str | None:
@@ -103,7 +129,7 @@ class DeliveryResolver:
         if not (context.delivery.needs_place and regions.has_added_place(address, own)):
             return None
         own.append(await self._profile_address(context))
-        if not regions.has_added_place(address, own):
+        if is_from_image(context, address, own) or not regions.has_added_place(address, own):
             return None
         return regions.without_added_place(address, own)
 
@@ -191,7 +217,8 @@ def with_recipient(
     if name is not None:
         delivery = replace(delivery, recipient_name=validate_free_text(context, name))
     if phone is not None:
-        delivery = replace(delivery, recipient_phone=written_phone(context, phone))
+        phone = written_phone(context, phone, delivery.recipient_phone)
+        delivery = replace(delivery, recipient_phone=phone)
     return delivery
 
 
@@ -208,14 +235,17 @@ def with_sender(
         return None
     name = delivery.sender_name if name is None else validate_free_text(context, name)
     kept = delivery.sender_phone if name else ""
-    phone = kept if phone is None else written_phone(context, phone)
+    phone = kept if phone is None else written_phone(context, phone, kept)
     return replace(delivery, sender_name=name, sender_phone=phone)
 
 
-def written_phone(context: AgentContext, phone: str) -> str:
-    """Return a phone number if the customer wrote it. Raises `UnsafeFreeText`, `BadPhone`."""
-    digits = re.sub(r"\D", "", context.written)
-    if phone and parse_phone(phone)[-_SIGNIFICANT_DIGITS:] not in digits:
+def written_phone(context: AgentContext, phone: str, stored: str = "") -> str:
+    """Return a phone number that is stored, or that the customer wrote or may show in an image.
+
+    Raises `UnsafeFreeText`, `BadPhone`.
+    """
+    digits = re.sub(r"\D", "", context.written + stored)
+    if phone and parse_phone(phone)[-_SIGNIFICANT_DIGITS:] not in digits and not context.has_image:
         raise UnsafeFreeText
     return phone
 

@@ -121,6 +121,7 @@ class OrderTools:
 
         Raises `UnknownHandle`, `VariantRequired`, and as `OrderService.put_all_in_basket`.
         """
+        context = await self.customer_orders.with_last_delivery(context)
         requested = [*([(product, quantity)] if product else ()), *items]
         await self.orders.put_all_in_basket(
             context.tenant_id,
@@ -152,6 +153,7 @@ class OrderTools:
         Raises `NoOrder`, `UnsafeFreeText`, and as `item_change` and `OrderService.show` do. The
         lines and the delivery details are saved even if `OrderService.show` fails.
         """
+        context = await self.customer_orders.with_last_delivery(context)
         draft = await self._draft(context)
         if items:
             draft = await self._change_lines(context, draft, items)

@@ -91,12 +91,12 @@ class ChatbotOrchestrator:
         customer_orders = CustomerOrders(order_queries)
         self._customers = CustomerTools(customers, customer_orders)
         questions = knowledge.questions if knowledge else None
+        destinations = DeliveryResolver(customers, places, map_links)
         self._shipping = (
-            DeliveryTools(shipping, customer_orders, products, questions, price_lists)
+            DeliveryTools(shipping, customer_orders, products, questions, price_lists, destinations)
             if shipping
             else None
         )
-        destinations = DeliveryResolver(customers, places, map_links)
         self._requests = OrderRequestTools(orders.uow, customer_orders, products, destinations)
         self._orders = OrderTools(
             orders=orders,

@@ -23,6 +23,13 @@ async def data_url(image: bytes, side: int = IMAGE_SIDE) -> str | None:
     return f"data:image/jpeg;base64,{b64encode(jpeg).decode()}" if jpeg else None
 
 
+def images_in_view(history: Sequence[HistoryMessage], steps: Sequence[JournalStep]) -> list[str]:
+    """Return the storage paths of the images that a model is shown, the latest first."""
+    earlier = (each.picture for each in history[-_MESSAGES_IN_VIEW:])
+    paths = filter(None, (*earlier, *(each.picture for each in customer_messages(steps))))
+    return list(dict.fromkeys(reversed(list(paths))))[:MAX_IMAGES]
+
+
 class InputImages:
     """Loads the images of one run of a turn, each only once."""
 
@@ -34,9 +41,7 @@ class InputImages:
         self, history: Sequence[HistoryMessage], steps: Sequence[JournalStep]
     ) -> dict[str, str]:
         """Return the latest images as ``data:`` URLs, by storage path."""
-        earlier = (each.picture for each in history[-_MESSAGES_IN_VIEW:])
-        paths = filter(None, (*earlier, *(each.picture for each in customer_messages(steps))))
-        latest = list(dict.fromkeys(reversed(list(paths))))[:MAX_IMAGES]
+        latest = images_in_view(history, steps)
         for path in latest:
             if path not in self._urls:
                 image = await self._files.find(path) if self._files else None

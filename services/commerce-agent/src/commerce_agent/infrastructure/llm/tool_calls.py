@@ -40,11 +40,15 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
     Turn,
 )
+from commerce_agent.application.ports.turns.tool_names import (
+    CONFIRM,
+)
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.domain.entities.orders.errors import BadQuantity
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.replies import Question, TurnFacts
+from commerce_agent.infrastructure.llm.input_images import images_in_view
 from commerce_agent.infrastructure.llm.tools.custom_tools import (
     MAX_CUSTOM_CALLS,
     custom_results,
@@ -262,7 +266,7 @@ class ToolCalls:
         incoming = tuple(view.customer_messages(self._journal.steps))
         text = unquoted_customer_text(incoming)
         before = (each.text for each in turn.history if each.by == "customer")
-        steps = view.tool_result_steps(self._journal.steps)
+        steps = list(view.tool_result_steps(self._journal.steps))
         passages = (text for done in steps for text in done.known.knowledge)
         return AgentContext(
             tenant_id=turn.tenant_id,
@@ -292,6 +296,8 @@ class ToolCalls:
             delivery=turn.shop.delivery,
             opening_hours=turn.shop.opening_hours,
             last_delivery=turn.customer.last_delivery,
+            has_confirmed=any(done.request.name == CONFIRM for done in steps),
+            has_image=bool(images_in_view(turn.history, incoming)),
             has_price_list=turn.customer.has_price_list,
             has_phone=turn.customer.has_phone,
             storefront_url=turn.shop.storefront_url,

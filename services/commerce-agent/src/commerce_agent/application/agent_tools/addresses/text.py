@@ -6,7 +6,11 @@ from functools import partial
 from typing import Final
 
 from commerce_agent.application.agent_tools.context import AgentContext
-from commerce_agent.application.agent_tools.free_text import UnsafeFreeText, adds_no_claim
+from commerce_agent.application.agent_tools.free_text import (
+    UnsafeFreeText,
+    adds_no_claim,
+    is_harmless,
+)
 from commerce_agent.application.ports.inbound import ChatPart, SharedLocation
 from commerce_agent.domain.services.delivery import places
 from commerce_agent.domain.services.delivery.address_words import (
@@ -15,10 +19,13 @@ from commerce_agent.domain.services.delivery.address_words import (
     STREET,
     read_address,
 )
+from commerce_agent.domain.services.delivery.regions import Level
 from shared.kernel.errors import Invalid
 
 _STREET_NAME: Final = re.compile(rf"\b(?:{STREET.pattern})\b\W+(?:raya )?(\w+)")
 _NUMBER: Final = re.compile(r"(?i)(?<![^\s.])(?<!\d\.)\d{1,6}(?:[a-z]|-\d{4})?(?=[,.]?(?:\s|$))")
+_LONG_NUMBER: Final = re.compile(r"\+?\d(?:[ .-]?\d){7,}")
+_MOBILE_PREFIX: Final = re.compile(r"(?:0|\+?62 ?)8")
 
 
 class AddressFragment(Invalid):
@@ -32,7 +39,11 @@ def checked_address(context: AgentContext, new: str, old: str, stored: Sequence[
         return new
     shown = [each.text for each in context.history] + [each.text for each in context.blocks]
     sources = " ".join((context.written, old, *stored, *shown))
-    _require_own_words(context, new, " ".join((context.written, old, *stored)), sources)
+    own = (context.written, old, *stored)
+    if is_from_image(context, new, own):
+        sources = f"{sources} {new}"
+    else:
+        _require_own_words(context, new, " ".join(own), sources)
     if _names(old) == _tokens(old) and not _streets(old):  # it was no whole address
         return new
     names = _names(new)
@@ -52,6 +63,24 @@ def checked_address(context: AgentContext, new: str, old: str, stored: Sequence[
     if not (is_placed or is_unrelated or _has_other_street(new, old)):
         raise AddressFragment
     return new
+
+
+def is_from_image(context: AgentContext, address: str, own_texts: Sequence[str]) -> bool:
+    """Check for an address whose street the model may have read in an image. The recap confirms it.
+
+    It has no link, amount or claim, and no long number other than a mobile phone's.
+    """
+    if not context.has_image:
+        return False
+    found = places.find_places(address)
+    names = [place.region.ancestor(level).name for place in found for level in Level]
+    known = " ".join((*own_texts, *names, *ADDRESS_MARKS, *POSTAL_CODE.findall(address)))
+    if _tokens(address) <= _tokens(known):
+        return False
+    if not all(map(_MOBILE_PREFIX.match, _LONG_NUMBER.findall(POSTAL_CODE.sub(",", address)))):
+        return False
+    levelled = _NUMBER.sub("1", address)
+    return is_harmless(levelled, levelled, currency=context.currency)
 
 
 def _require_own_words(context: AgentContext, address: str, own: str, sources: str) -> None:

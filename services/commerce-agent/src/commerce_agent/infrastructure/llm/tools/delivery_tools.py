@@ -12,7 +12,7 @@ from shared.kernel import limits
 
 
 class QuoteShipping(WithReply):
-    place: Annotated[str, Field(min_length=1, max_length=limits.ADDRESS)]
+    place: Annotated[str, Field(max_length=limits.ADDRESS)] = ""
     region: Region = None
     product: Handle | None = None
     quantity: Annotated[int, Field(ge=1, le=100_000)] = 1
@@ -24,12 +24,12 @@ def delivery_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     @tool(args_schema=QuoteShipping)
     async def quote_shipping(
         context: AgentContext,
-        place: str,
+        place: str = "",
         product: str | None = None,
         quantity: int = 1,
         region: str | None = None,
     ) -> ToolOutcome | None:
-        """The fee to a district and city. Needs no basket."""
+        """The fee to a district and city, or without place to their pin. Needs no basket."""
         return await executors["quote_shipping"](
             context, place=place, product=product, quantity=quantity, region=region
         )

@@ -25,6 +25,7 @@ class ToolSettings:
     has_places: bool
     has_couriers: bool
     has_checking_model: bool = True
+    has_distance_fees: bool = False
 
     @classmethod
     def of(cls, shop: ShopInfo) -> Self:
@@ -35,6 +36,7 @@ class ToolSettings:
             has_places=shop.delivery.needs_place,
             has_couriers=shop.delivery.account is not None,
             has_checking_model=shop.checking_model is not None,
+            has_distance_fees=bool(shop.shipping.tiers),
         )
 
 
@@ -58,7 +60,7 @@ def _unused(shape: ToolSettings) -> Iterator[str]:
         yield "stay_silent"
     if not features.has_knowledge_images:
         yield "search_knowledge.send_image"
-    if not shape.has_places:  # the fee is among the policies
+    if not (shape.has_places or shape.has_distance_fees):  # the fee is among the policies
         yield "quote_shipping"
     has = {
         "region": shape.has_places,

@@ -244,7 +244,7 @@ def _result_lookup(
 ) -> Lookup | None:
     """Return what later turns keep of a step's details, apart from its passages."""
     if rates := data.get("rates"):
-        place = args.get("place") or args.get("address") or "the basket's address"
+        place = args.get("place") or args.get("address") or "their pin or address"
         shown = {"shipping_to": place, "rates": rates}
         return Lookup(shown=shown, known=TurnFacts(amounts=known.amounts))
 
