@@ -55,6 +55,20 @@ async def test_a_recap_without_words_is_sent_alone_and_unchecked(chat, reply):
     assert (len(chat.model.calls), chat.model.checks) == (2, [])
 
 
+async def test_a_basket_without_words_asks_for_the_delivery_unchecked(chat):
+    add = (ADD[0], ADD[1] | {"reply": "[[order]]"})
+    text = await chat.say("2 es kopi", asks(SEARCH), asks(add))
+    assert text.endswith(
+        "Rp50.000\n\nMau diambil di toko atau dikirim? Kalau dikirim, ke alamat mana?"
+    )
+    assert chat.model.checks == []
+
+
+@pytest.mark.parametrize("payment", [None, "cash"])
+async def test_other_ways_to_pay_are_offered_only_until_she_has_chosen(chat, payment):
+    assert ("Bisa juga" in await recap(chat, payment=payment)) is (payment is None)
+
+
 @pytest.mark.quick
 @pytest.mark.parametrize("then", [(), [("confirm_order", {"reply": ""})]])
 async def test_a_yes_with_an_offered_way_to_pay_places_the_order(chat, then):

@@ -137,6 +137,8 @@ class CurrentOrders:
 
 BASKET_BLOCK = "order"
 """The name of the basket's block. Its contents, recap and removal replace each other."""
+NEEDS_DELIVERY: Final = "needs_delivery"
+"""The detail of a basket whose block does not ask for the delivery that it lacks."""
 SHIPPING_BLOCK: Final = "shipping"
 NO_ESTIMATE: Final = Block(name=SHIPPING_BLOCK, text="")
 """Withdraws an estimate made earlier in this turn, whose fee may not be the order's."""
@@ -144,16 +146,21 @@ NO_ESTIMATE: Final = Block(name=SHIPPING_BLOCK, text="")
 
 def basket(context: AgentContext, order: Order) -> ToolOutcome:
     """Build the result of a change to the basket."""
-    return _outcome(
+    outcome = _outcome(
         context,
         {"order": order_data(context, order)},
         [order],
         Block(name=BASKET_BLOCK, text=_basket_text(context, order) if order.lines else ""),
         state=ConversationState.ORDERING if order.lines else ConversationState.BROWSING,
     )
+    if order.lines and not (order.delivery or context.last_delivery):
+        return replace(outcome, details={NEEDS_DELIVERY: True})
+    return outcome
 
 
-def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
+def recap(
+    context: AgentContext, shown: OrderPreview, *, has_chosen_method: bool = False
+) -> ToolOutcome:
     """Build the result that asks the customer to confirm the order."""
     order = shown.order
     repriced = [
@@ -167,7 +174,7 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
     question = shown.question
     last = context.last_recap
     since = last.content if last and last.order_id == order.id else None
-    offer = _payment_offer(context, shown)
+    offer = _payment_offer(context, shown, has_chosen=has_chosen_method)
     outcome = _outcome(
         context,
         {
@@ -188,12 +195,14 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
     return replace(outcome, blocks=(*outcome.blocks, NO_ESTIMATE), kind=Outcome.SHOWED_RECAP)
 
 
-def _payment_offer(context: AgentContext, shown: OrderPreview) -> PaymentOffer | None:
-    """Leave out the other methods once this chat has named them, unless hers was refused."""
+def _payment_offer(
+    context: AgentContext, shown: OrderPreview, *, has_chosen: bool
+) -> PaymentOffer | None:
+    """Leave out the other methods once she has chosen or read them, unless hers was refused."""
     if shown.payment is None or shown.payment.refused:
         return shown.payment
     was_offered = any(offers_other_methods(e.text) for e in context.history if e.by == "ai")
-    return None if was_offered else shown.payment
+    return None if has_chosen or was_offered else shown.payment
 
 
 def _payment_data(shown: OrderPreview) -> dict[str, Any]:

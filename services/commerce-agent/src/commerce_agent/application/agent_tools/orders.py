@@ -187,7 +187,10 @@ class OrderTools:
         if draft.replaces and not courier and await self._end_needless_change(context):
             return None
         proposed = found.proposed if found else ()
-        return await self.show_recap(context, draft.id, courier=courier, proposed=proposed)
+        recap = partial(order_results.recap, context, has_chosen_method=bool(payment))
+        return await self.show_recap(
+            context, draft.id, to_outcome=recap, courier=courier, proposed=proposed
+        )
 
     async def confirm_order(
         self, context: AgentContext, *, consent: str | None = None, note: str | None = None

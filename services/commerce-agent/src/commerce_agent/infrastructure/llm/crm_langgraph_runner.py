@@ -272,7 +272,8 @@ class _AgentRun:
             return now.fallback(FallbackReason.REFUSED)
         problems = await self._check.problems(draft, now.blocks, self._overview, self._time_left())
         if not problems:
-            return now.draft(self._with_repeated_recap_last(draft.text, now.blocks))
+            text = self._with_repeated_recap_last(draft.text, now.blocks)
+            return now.draft(now.with_delivery_question(text))
         answer = self._check.answer(draft, problems, self._language)
         await self._check.reject(draft, problems, answer)
         return None

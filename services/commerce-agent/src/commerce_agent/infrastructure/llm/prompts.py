@@ -28,13 +28,15 @@ its mark, such as [[order]], on its own line. Repeat none of it. A "confirmed" o
 and not fully paid.
 6. Search in one call for all products that you do not know. If variant or quantity is unclear, \
 ask with numbered choices. Ask only for required options. Do not add again what is in the basket.
-7. Once you know pick-up or the address, call quote_total along with the basket change; else ask \
-which. Do not ask how they will pay.
-8. If your last call takes `reply`, give your message there. If asked again, it was not sent.
+7. Once you know pick-up or the address, call quote_total along with the basket change. Until \
+then, a `reply` of only "[[order]]" shows the basket and asks which. Do not ask how they will pay. \
+Pass a voucher only if they ask for one.
+8. If your last call takes `reply`, give your message there. If you then see results, it was \
+not sent.
 9. A recap stands alone: its `reply` is only "[[order]]", unless you must answer something else. \
 Ask nothing after it. After a side question do not repeat it: end with "Lanjut pesan?" \
 or "Shall I place the order?", unless they want to wait.
-10. Totals apply listed prices, vouchers and shipping rules, but no bundle or promotion that only \
+10. Totals apply listed prices and shipping rules, but no bundle or promotion that only \
 a text of the shop states. If the basket earns one and has no deal, call ask_staff with deal and \
 source between add_to_order and quote_total, even unasked."""
 

@@ -78,6 +78,12 @@ async def schedule_return_to_ai(
 
 
 def _return_note(conversation: Conversation, *, actor: str, at: datetime, zone: ZoneInfo) -> str:
+    if actor == PLATFORM and conversation.is_hand_over_unanswered:
+        return (
+            "Staff have not answered your hand-over yet, and still see it. Help as far as you can,"
+            " and do not hand the same matter over again."
+        )
+
     since = conversation.owner_since
     span = f"from {since.astimezone(zone):%d %b %H:%M} to " if since else "until "
     return (

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from commerce_agent.application.agent_tools.knowledge import NEEDS_PERSON
+from commerce_agent.application.agent_tools.order_results import NEEDS_DELIVERY
 from commerce_agent.application.ports.turns.shop_agent import (
     Block,
     CustomerMessageStep,
@@ -16,12 +17,13 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.domain.services.customer_texts.consent import GO_ON_LINES
+from commerce_agent.domain.services.customer_texts.delivery import method_question
 from commerce_agent.domain.services.customer_texts.system import hand_over_after
 from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
     fallback_reply,
 )
-from commerce_agent.domain.services.text.blocks import insert_blocks
+from commerce_agent.domain.services.text.blocks import insert_blocks, strip_placeholders
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 
 
@@ -86,6 +88,14 @@ class Situation:
         """Build the reply of this text with the turn's blocks and images."""
         images = view.images(self.steps)
         return Draft(text=text, blocks=self.blocks, images=images, shows=view.shows(self.steps))
+
+    def with_delivery_question(self, text: str) -> str:
+        """End a basket that has no words of the model with the question that moves it on."""
+        results = list(view.tool_result_steps(self.steps))
+        needs_delivery = results and results[-1].details.get(NEEDS_DELIVERY)
+        if not needs_delivery or strip_placeholders(text):
+            return text
+        return f"{text}\n{method_question(self.turn.shop.shipping, self.language)}"
 
     def parting_words(self, text: str = "") -> str:
         """Build a hand-over's message with the turn's blocks, so that it mentions staff once.

@@ -36,6 +36,9 @@ _TEXTS: Final = {
         "days": "{span} hari",
         "hours": "{span} jam",
         "no_cod": "tanpa COD",
+        "which_method": "Mau diambil di toko atau dikirim? Kalau dikirim, ke alamat mana?",
+        "which_address": "Mau dikirim ke alamat mana?",
+        "will_pick_up": "Pesanannya diambil di toko, ya?",
         "which_service": "Mau pakai kurir yang mana?",
         "which_phone": "📞 Boleh minta nomor HP penerimanya? Kurir perlu untuk menghubungi.",
         "which_place": "📍 Alamatnya di kecamatan dan kota mana?",
@@ -79,6 +82,9 @@ _TEXTS: Final = {
         "days": "{span} days",
         "hours": "{span} hours",
         "no_cod": "no COD",
+        "which_method": "Will you pick it up, or shall we send it? If so, to which address?",
+        "which_address": "Which address shall we send it to?",
+        "will_pick_up": "Will you pick it up at the shop?",
         "which_service": "Which courier would you like?",
         "which_phone": "📞 What is the recipient's phone number? The courier needs it.",
         "which_place": "📍 Which district and city is the address in?",
@@ -208,6 +214,13 @@ def outside_text(area: Sequence[str], language: str, *, has_pick_up: bool) -> st
     served = words["area"].format(area="; ".join(area)) if area else ""
     pick_up = words["pick_up"] if has_pick_up else ""
     return " ".join(filter(None, (words["outside"], served, pick_up)))
+
+
+def method_question(rule: ShippingRule, language: str) -> str:
+    """Ask how the customer gets the goods, among the ways that the shop offers."""
+    if not rule.delivers:
+        return _words(language)["will_pick_up"]
+    return _words(language)["which_method" if rule.pick_up else "which_address"]
 
 
 def only_pick_up_text(language: str) -> str:

@@ -34,8 +34,8 @@ def hand_over_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=StaySilent)
     async def stay_silent(context: AgentContext, reason: str) -> ToolOutcome | None:
-        """Send no reply to a closing "ok" or a message not meant for the shop. Staff read
-        `reason`, in the shop's language."""
+        """Send no reply to a closing "ok", thanks or emoji, or to a message not meant for the
+        shop. Staff read `reason`, in the shop's language."""
         return await executors[STAY_SILENT](context)
 
     return [hand_over_to_human, stay_silent]

@@ -68,7 +68,7 @@ def knowledge_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         ticket: str | None = None,
         deal: Deal | None = None,
     ) -> ToolOutcome | None:
-        """Ask what the passages leave open, which a block tells them, or open a ticket.
+        """Ask staff what the passages leave open, or open a ticket. A block says that you asked.
         deal: a price that staff agreed here, or that a text of the shop promises. They approve
         it first, so announce no recap."""
         if deal and deal.names_terms:
