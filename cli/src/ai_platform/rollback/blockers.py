@@ -43,7 +43,7 @@ OLDEST_TESTED: Final = "0109"
 SAFE_REVISIONS: Final = frozenset(
     """0112 0115 0118 0119 0120 0122 0123 0125 0126 0127 0128 0129 0130 0131 0132 0133
     0134 0135 0137 0139 0140 0141 0142 0143 0146 0148 0150 0151 0152 0153 0154
-    0155""".split()  # noqa: SIM905
+    0155 0156 0157""".split()  # noqa: SIM905
 )
 """An older release ignores and keeps what these add."""
 
