@@ -178,21 +178,6 @@ async def test_staff_see_why_the_ai_stayed_silent(cafe):
     assert page.text.count("tidak perlu dibalas. Hanya &lt;tawa&gt;") == 1
 
 
-async def test_the_test_chat_stops_typing_after_silence(cafe):
-    owner = await cafe.member()
-    cafe.model.script(asks(("stay_silent", {"reason": "Hanya tawa"})))
-    cafe.model.verdicts('{"silence": "yes"}')
-    sent = await cafe.http.post("/console/ai/playground", data={"text": "wkwk"}, headers=owner)
-    assert "is typing" in sent.text
-
-    await cafe.env.drain()
-
-    chat = await cafe.env.db.fetchval("SELECT address FROM simulator_messages")
-    page = await cafe.http.get("/console/ai/playground", params={"chat": chat}, headers=owner)
-    assert "is typing" not in page.text
-    assert "no need to reply" in page.text
-
-
 async def test_a_hand_over_without_a_turn_says_why(cafe):
     for _ in range(5):
         await cafe.turn("Pesan Anda sudah kami terima", "Baik.")

@@ -20,6 +20,7 @@ from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.gateway.app import PEPPER, a_shop, running, settings_for
 from tests.support.gateway.console import BROWSER, console_member, field_errors
+from tests.support.rows import a_conversation, an_inbound
 from tests.support.waiting import until
 
 PUBLIC = "https://toko.example"
@@ -427,6 +428,26 @@ async def test_any_shop_has_a_playground_and_missing_waha_shows_its_command(
         shop.id,
     )
     assert tuple(channel) == (True, "playground")
+
+
+async def test_the_playground_stops_typing_after_silence(gateway_db, shop, owner):
+    url = "/console/ai/playground"
+    async with running(settings_for(gateway_db)) as http:
+        assert "is typing" in (await http.post(url, data={"text": "wkwk"}, headers=owner)).text
+        [sent] = await gateway_db.fetch(
+            "SELECT * FROM simulator_messages WHERE tenant_id = $1", shop.id
+        )
+        chat = await a_conversation(
+            gateway_db, shop.id, sent["channel_id"], address=sent["address"]
+        )
+        await an_inbound(
+            gateway_db, chat, native_id=sent["native_id"], answered_how="nothing_to_answer"
+        )
+
+        page = await http.get(url, params={"chat": sent["address"]}, headers=owner)
+
+    assert "is typing" not in page.text
+    assert "no need to reply" in page.text
 
 
 async def test_the_public_address_must_lead_to_this_installation(http):
