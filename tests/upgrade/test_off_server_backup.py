@@ -545,6 +545,7 @@ async def test_a_backup_that_a_release_uploaded_is_restored(release, bucket, fol
     assert "Warning" not in done.stdout + done.stderr
     async with temporary_server(DataDir(folder / "new")) as postgres:
         restored = await read_rows(postgres.url(OWNER, "ai_platform"))
+    written.pop("image_features", None)  # backups leave them out, and a sweep rebuilds them
     assert {table for table, _ in changed_rows(release, written, restored)} <= SETTLED_TABLES
     assert all(row["restored_at"] and not row["restore_reviewed_at"] for row in restored["tenants"])
     assert restored["login_sessions"] == []
