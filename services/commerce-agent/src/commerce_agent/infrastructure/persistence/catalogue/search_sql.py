@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import Any, Final
 
-from commerce_agent.domain.services.search.preferences import ProductOrder
+from commerce_agent.domain.services.search.preferences import MAX_PRICE, ProductOrder
 from commerce_agent.domain.services.search.query_terms import segments_of
 from commerce_agent.domain.services.search.synonyms import Phrase
 from commerce_agent.domain.services.search.vocabulary import MIN_PREFIX_LENGTH, Term
@@ -22,8 +22,10 @@ FOR_SALE: Final = """p.tenant_id = :tenant AND p.active AND EXISTS (
 """Active products of the tenant with at least one active variant."""
 _PRICE = f"least(v.price, CASE WHEN {SALE_LASTS} THEN v.sale_price END)"
 """The public `offer` for one unit, by which the database filters and sorts before it pages."""
-_OFFERED = f"""v.tenant_id = :tenant AND v.product_id = p.id AND v.active
-    AND {_PRICE} BETWEEN :min_price AND :max_price"""
+_IN_BUDGET = f"""({_PRICE} BETWEEN :min_price AND :max_price
+    OR (:min_price = 0 AND :max_price = {MAX_PRICE}))"""
+"""Without a budget the planner drops the price, whose subquery it would plan at every use."""
+_OFFERED = f"v.tenant_id = :tenant AND v.product_id = p.id AND v.active AND {_IN_BUDGET}"
 _IN_STOCK = f"""EXISTS (SELECT FROM variants v WHERE {_OFFERED}
     AND (v.on_hand > v.reserved OR NOT v.track_stock))"""
 _PAGE = f"""
@@ -31,7 +33,7 @@ _PAGE = f"""
         SELECT jsonb_agg(to_jsonb(v) - 'tenant_id' || jsonb_build_object('sale_lasts', {SALE_LASTS})
                          ORDER BY v.position, v.id) FROM variants v
         WHERE v.tenant_id = :tenant AND v.product_id = found.id AND v.active
-          AND {_PRICE} BETWEEN :min_price AND :max_price) AS variants
+          AND {_IN_BUDGET}) AS variants
     FROM (
         SELECT p.id, p.name, p.category, p.description, p.active, p.images, p.version,
                p.option_groups, p.deposit, p.axes, p.lead_days, p.min_quantity,
