@@ -18,20 +18,21 @@ from commerce_agent.infrastructure.persistence.catalogue.sales import SALE_LASTS
 from shared.kernel.money import Money
 
 CATALOGUE_SQL: Final = f"""
-    SELECT CASE WHEN count(*) <= {MAX_LISTED_VARIANTS}
-                THEN CAST(jsonb_agg(variant ORDER BY category, name, id, position) AS text) END
-    FROM (
-        SELECT p.category, p.name, p.id, v.position, jsonb_build_array(
-            p.id, v.id, p.name, v.name, v.price, v.currency,
-            CASE WHEN v.{SALE_LASTS} THEN v.sale_price END, v.sale_last_day,
-            CASE WHEN v.track_stock THEN v.on_hand - v.reserved END,
-            p.option_groups <> '[]' OR v.quantity_prices <> '[]' OR p.min_quantity > 1
-                OR p.lead_days > 0 OR p.deposit <> '{{}}') AS variant
+    WITH listed AS MATERIALIZED (
+        SELECT p.category, p.name AS product, v.*,
+               p.option_groups <> '[]' OR v.quantity_prices <> '[]' OR p.min_quantity > 1
+                   OR p.lead_days > 0 OR p.deposit <> '{{}}' AS has_terms
         FROM products p, LATERAL (
             SELECT * FROM variants
             WHERE tenant_id = :tenant AND product_id = p.id AND active OFFSET 0) AS v
         WHERE p.tenant_id = :tenant AND p.active
-        LIMIT {MAX_LISTED_VARIANTS + 1}) AS listed
+        LIMIT {MAX_LISTED_VARIANTS + 1})
+    SELECT CAST(json_agg(json_build_array(
+        product_id, id, product, name, price, currency,
+        CASE WHEN {SALE_LASTS} THEN sale_price END, sale_last_day,
+        CASE WHEN track_stock THEN on_hand - reserved END, has_terms
+    ) ORDER BY category, product, product_id, position) AS text)
+    FROM listed WHERE (SELECT count(*) FROM listed) <= {MAX_LISTED_VARIANTS}
 """  # noqa: S608 - constants
 """The variants as JSON text, or null. It stops reading once the catalogue is too large."""
 
