@@ -1,7 +1,6 @@
 """The SQLAlchemy MetaData of all tables, and builders for common columns, keys and indexes."""
 
 from collections.abc import Iterable
-from enum import StrEnum
 from typing import Any
 
 from sqlalchemy import Column, DateTime, ForeignKeyConstraint, Index, MetaData, text
@@ -21,8 +20,8 @@ NOW = text("platform_now()")
 """The database clock, used for all due times, leases and expiries."""
 
 
-def sql_list(members: Iterable[StrEnum]) -> str:
-    """Write enum members as SQL literals. Unlike parameters, they can match a partial index."""
+def sql_list(members: Iterable[str]) -> str:
+    """Write constants as SQL literals. Unlike parameters, they can match a partial index."""
     return ", ".join(f"'{member}'" for member in members)
 
 

@@ -13,6 +13,7 @@ async def test_the_sweep_counts_empty_searches_and_hand_overs(open_shop):
     model = ScriptedModel(
         asks(("search_products", {"query": "Xylofon"})),
         asks(("search_products", {"query": "kopi susu"})),
+        asks(("search_products", {"queries": ["kopi susu", "obeng", "xylofon"]})),
         says("Maaf, belum ada."),
         asks(("hand_over_to_human", {"reason": "Pesanan khusus", "summary": "Cari xylofon"})),
     )
@@ -30,4 +31,5 @@ async def test_the_sweep_counts_empty_searches_and_hand_overs(open_shop):
             metric: await totals.by_key(chat_env.tenant, metric, always, limit=10)
             for metric in (Metric.MISSED_SEARCHES, Metric.HAND_OVERS)
         }
-    assert found == {"missed_searches": {"xylofon": 1}, "hand_overs": {"pesanan khusus": 1}}
+    assert found[Metric.MISSED_SEARCHES] == {"xylofon": 2, "obeng": 1}
+    assert found[Metric.HAND_OVERS] == {"pesanan khusus": 1}

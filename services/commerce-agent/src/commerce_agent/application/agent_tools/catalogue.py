@@ -189,7 +189,10 @@ class CatalogueTools:
         whole = for_sale(await self.products.get_many(context.tenant_id, ids))
         priced = await with_customer_prices(context, self.price_lists, whole)
         rows = {row.id: replace(row, description=_cut(row, _MAX_SUMMARY_LENGTH)) for row in priced}
-        return _outcome(context, list_data(context, lines, rows), list(rows.values()))
+        outcome = _outcome(context, list_data(context, lines, rows), list(rows.values()))
+        not_found = [line.query for line in lines if not line.shown]
+        details = {"not_found": not_found} if not_found else {}
+        return replace(outcome, kind=Outcome.done_if(rows), details=details)
 
     async def _row(self, context: AgentContext, product: str) -> ProductRow:
         handle = context.handles.get(product)

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from typing import Final
+from zoneinfo import ZoneInfo
 
 from langchain_core.messages import HumanMessage, SystemMessage
 
@@ -35,8 +36,9 @@ async def ask_lost_reason(model: BudgetedModel, chat: QuietChat) -> Loss | None:
     sold_out = (f"{each.name} {each.variant}".strip() for each in products if not each.in_stock)
     searched = (query_of(each) for each in chat.steps if each.action == "search_products")
     items = {"sold_out": list(dict.fromkeys(sold_out))[:_MAX_ITEMS], "not_sold_here": [*searched]}
+    zone = ZoneInfo(chat.tenant.timezone)
     lines = [
-        [f"{each.at:%d %H:%M}", each.by, neutralize(each.text[:_MAX_TEXT_LENGTH])]
+        [f"{each.at.astimezone(zone):%d %H:%M}", each.by, neutralize(each.text[:_MAX_TEXT_LENGTH])]
         for each in chat.messages
     ]
     data = HumanMessage(as_result({"chat": lines, "items": items}))

@@ -81,7 +81,8 @@ _JOURNALS: Final = Removal(
                                             FROM jsonb_array_elements(body -> 'tool_calls') c))
                     ELSE jsonb_build_object('request', jsonb_build_object(
                         'args', jsonb_build_object('query', body #> '{{request,args,query}}')),
-                        'action', body -> 'action', 'outcome', body -> 'outcome')
+                        'action', body -> 'action', 'outcome', body -> 'outcome',
+                        'details', body -> 'details')
                     END)
             WHERE tenant_id = :tenant AND turn_id = ANY(:ids) AND {_IS_KEPT_STEP}
         )

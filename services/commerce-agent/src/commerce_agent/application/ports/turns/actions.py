@@ -52,8 +52,10 @@ def _has(argument: str) -> _Condition:
     return lambda args: bool(args.get(argument))
 
 
-def _has_values(args: object) -> bool:
-    return isinstance(args, Mapping) and any(value is not None for value in args.values())
+def _has_values(args: object, *, besides: str = "") -> bool:
+    if not isinstance(args, Mapping):
+        return False
+    return any(value is not None for name, value in args.items() if name != besides)
 
 
 _ACTIONS: Final[Mapping[str, Mapping[str, _Condition]]] = {
@@ -77,7 +79,7 @@ _ACTIONS: Final[Mapping[str, Mapping[str, _Condition]]] = {
         "get_customer_orders": _is("about", "all_orders"),
     },
     "ask_staff": {
-        "propose_deal": lambda args: _has_values(args.get("deal")),
+        "propose_deal": lambda args: _has_values(args.get("deal"), besides="source"),
         "create_ticket": _has("ticket"),
     },
     "update_customer_profile": {

@@ -124,7 +124,9 @@ class QuietChat:
 
 
 def query_of(step: ToolResultStep) -> str:
-    return " ".join(str(step.request.args.get("query", "")).lower().split())
+    """Return what a search was for; of a list, the first line that found nothing."""
+    queries = step.details.get("not_found") or [step.request.args.get("query", "")]
+    return " ".join(str(queries[0]).lower().split())
 
 
 def _is_after_sale(step: ToolResultStep) -> bool:

@@ -12,7 +12,10 @@ from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_
 from commerce_agent.infrastructure.persistence.reports.order_facts import ORDER_FIGURES
 from commerce_agent.infrastructure.persistence.reports.return_facts import RETURN_FIGURES
 from commerce_agent.infrastructure.persistence.tables import MET_SILENCE_SQL
-from commerce_agent.infrastructure.persistence.turns.step_outcomes import IS_EMPTY_SEARCH
+from commerce_agent.infrastructure.persistence.turns.step_outcomes import (
+    IS_EMPTY_SEARCH,
+    MISSED_QUERIES,
+)
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import SHOWN_ACTIVITY
 
@@ -57,7 +60,7 @@ _ACTIVITY = f"""
                 SELECT created_at,
                        CASE WHEN kind = 'tool' THEN 'missed_searches'
                             WHEN {_IS_UNPRICED} THEN 'unpriced_calls' ELSE 'ai_cost' END,
-                       body #>> '{{request,args,query}}',
+                       {MISSED_QUERIES},
                        CASE WHEN kind = 'tool' OR {_IS_UNPRICED} THEN 1
                             ELSE (body ->> 'cost_nanos')::bigint END
                 FROM turn_steps WHERE tenant_id = :tenant AND turn_id = t.id

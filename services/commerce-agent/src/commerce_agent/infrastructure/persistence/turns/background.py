@@ -13,7 +13,6 @@ from pydantic import TypeAdapter
 
 from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.ports.turns.background import Background, Lookup, PublicVoucher
-from commerce_agent.application.ports.turns.tool_names import CHECK_PAYMENT, ORDER_STATUS, PAY
 from commerce_agent.domain.entities.payments.proof import UnmatchedProof
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.voucher import Uses, VoucherTerms
@@ -30,13 +29,16 @@ from commerce_agent.infrastructure.persistence.turns.small_knowledge import (
     KNOWLEDGE_SQL,
     to_knowledge,
 )
-from commerce_agent.infrastructure.persistence.turns.step_outcomes import IS_LOOKUP, outcome_of
+from commerce_agent.infrastructure.persistence.turns.step_outcomes import (
+    IS_LOOKUP,
+    ORDER_LOOKUPS,
+    outcome_of,
+)
 from commerce_agent.infrastructure.persistence.vouchers import HOLDS_USE
 from shared.persistence.metadata import sql_list
 
 _MAX_CATEGORIES: Final = 20
 _MAX_VOUCHERS: Final = 5
-_ORDER_LOOKUPS: Final = (ORDER_STATUS, "get_customer_orders", CHECK_PAYMENT, PAY)
 _FACTS: Final = TypeAdapter(TurnFacts)
 _PROOFS: Final = TypeAdapter(tuple[UnmatchedProof, ...])
 
@@ -179,7 +181,7 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
     looked_up = (
         order["id"]
         for body, _ in row["lookups"]
-        if outcome_of(body)["action"] in _ORDER_LOOKUPS
+        if outcome_of(body)["action"] in ORDER_LOOKUPS
         for order in body.get("known", {}).get("orders", ())
         if order.get("id") and order.get("number")
     )
@@ -222,7 +224,7 @@ def _lookups(rows: list[Any], tenant: Tenant) -> Iterator[Lookup]:
         name = step["action"]
         args = body["request"]["args"]
         is_repeated = (name, args) in seen and not passages
-        if name in _ORDER_LOOKUPS or is_repeated:
+        if name in ORDER_LOOKUPS or is_repeated:
             continue
 
         known = _FACTS.validate_python(body.get("known", {}))

@@ -11,19 +11,25 @@ from typing import Any, Final, TypedDict
 import orjson
 
 from commerce_agent.application.ports.turns.actions import Outcome, action_of
+from commerce_agent.application.ports.turns.tool_names import CHECK_PAYMENT, ORDER_STATUS, PAY
+from shared.persistence.metadata import sql_list
 
 IS_EMPTY_SEARCH: Final = """
     (name = 'search_products' AND CASE WHEN body -> 'outcome' IS NULL
         THEN strpos(result, '"products":[]') > 0
-        ELSE body ->> 'action' = 'search_products' AND body ->> 'outcome' = 'nothing' END)
+        ELSE body ->> 'action' = 'search_products' AND body ->> 'outcome' = 'nothing'
+             OR body #> '{details,not_found}' IS NOT NULL END)
 """
-"""A condition on a tool's row of ``turn_steps``."""
-IS_LOOKUP: Final = """
+"""The condition on a tool's row of ``turn_steps`` that a query, or a list's line, found nothing."""
+MISSED_QUERIES: Final = """jsonb_array_elements_text(
+    coalesce(body #> '{details,not_found}', jsonb_build_array(body #> '{request,args,query}')))"""
+"""One row for each such query. A step without a query gives one null."""
+ORDER_LOOKUPS: Final = (ORDER_STATUS, "get_customer_orders", CHECK_PAYMENT, PAY)
+IS_LOOKUP: Final = f"""
     CASE WHEN s.body -> 'outcome' IS NULL
         THEN s.name IN ('search_knowledge', 'get_order_status', 'create_ticket')
              OR s.result ~ '"(rates|ticket|if_approved|untrusted_data)":'
-        ELSE s.body ->> 'action' IN ('search_knowledge', 'get_order_status', 'get_customer_orders',
-                                     'check_payment_status', 'create_ticket')
+        ELSE s.body ->> 'action' IN ('search_knowledge', 'create_ticket', {sql_list(ORDER_LOOKUPS)})
              OR s.body -> 'details' ?| ARRAY['rates', 'if_approved', 'untrusted_data'] END
 """
 """The condition that later turns may cite the tool step ``s``."""
