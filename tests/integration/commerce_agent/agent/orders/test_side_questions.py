@@ -24,9 +24,22 @@ async def test_the_recap_stays_open_after_two_refused_drafts(chat, question, yes
 
 
 async def test_a_chat_that_keeps_failing_goes_to_a_person(chat):
-    for topic, owner in (("untung", "ai"), ("modal", "ai"), ("laba", "person")):
+    for topic in ("untung", "modal"):
         assert "tanyakan ke tim" in await chat.say(f"berapa {topic}?", *WRONG)
-        assert (await chat.chat_env.conversation())["owner"] == owner
+        assert (await chat.chat_env.conversation())["owner"] == "ai"
+
+    assert (await chat.say("berapa laba?", *WRONG)).count("ke tim") == 1
+    assert (await chat.chat_env.conversation())["owner"] == "person"
+
+
+async def test_words_that_do_not_announce_the_hand_over_are_replaced(chat):
+    hand_over = ("hand_over_to_human", {"reason": "Nego", "summary": "Nego", "reply": "Wah, oke."})
+    chat.model.verdicts('{"unsupported": ["Wah, oke."]}')
+
+    reply = await chat.say("bisa nego?", asks(hand_over))
+
+    assert "a person will answer" in chat.model.checks[-1][0].text
+    assert ("Wah" in reply, "ke tim kami" in reply) == (False, True)
 
 
 async def test_a_hand_over_sends_no_recap(chat):

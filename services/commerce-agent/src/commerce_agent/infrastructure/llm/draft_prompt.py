@@ -11,7 +11,12 @@ from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage
 
 from commerce_agent.application.agent_tools.context import as_result
 from commerce_agent.application.ports.turns.shop_agent import JournalStep, ToolResultStep, Turn
-from commerce_agent.application.services.turns.journal_view import pointed_at, tool_result_steps
+from commerce_agent.application.ports.turns.tool_names import HAND_OVER
+from commerce_agent.application.services.turns.journal_view import (
+    exchanges,
+    pointed_at,
+    tool_result_steps,
+)
 from commerce_agent.domain.value_objects.custom_tool import PREFIX
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, ProductFact, TurnFacts
@@ -26,6 +31,10 @@ _NOT_FACTS: Final = frozenset({"block", "asks", "passage", "image"})
 """The fields that only steer the agent. Passages are taken from `TurnFacts`."""
 _MAX_DESCRIPTION_LENGTH: Final = 1000
 _MAX_DESCRIPTIONS_LENGTH: Final = 10_000
+_HAND_OVER_RULE: Final = (
+    "Staff take over after this draft, and nothing else tells the customer. If the draft does not"
+    " say that a person will answer, quote its last sentence as unsupported."
+)
 _STATES: Final = {
     OrderStatus.DRAFT: "basket, not ordered yet",
     OrderStatus.CONFIRMED: "placed, not paid in full",
@@ -88,7 +97,15 @@ def turn_messages(
     # the owner may have put a fact, such as a gift, in the persona
     texts = (shop.persona, *shop.links, *limits(shop), *facts.shop)
     facts = replace(facts, shop=texts)
-    return check_messages(draft, facts, custom_results(steps), more=more, doubts=doubts)
+    system, data = check_messages(draft, facts, custom_results(steps), more=more, doubts=doubts)
+    if _is_handing_over(steps):
+        system = SystemMessage(f"{system.text}\n{_HAND_OVER_RULE}")
+    return [system, data]
+
+
+def _is_handing_over(steps: Sequence[JournalStep]) -> bool:
+    pending = (request for exchange in exchanges(steps) for _, request in exchange.pending())
+    return any(request.name == HAND_OVER for request in pending)
 
 
 def _products(facts: Sequence[ProductFact], cards: Mapping[str, Any]) -> dict[str, Any]:
