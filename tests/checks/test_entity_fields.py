@@ -27,6 +27,7 @@ SET_BY_THE_DATABASE = {
 
 NOT_ENTITIES = {
     "": {"form", "report", "response", "client"},
+    "agent_tools/context.py": {"result"},
     "services/imports/": {"product", "listing", "changes"},
     "src/llm_worker/": {"record"},
     "src/ai_platform/scenarios/": {"played"},

@@ -32,6 +32,16 @@ DIFFERENCES = (
         now=["model_key_invalid"],
         corrects="A customer was told that staff would answer, and no program called them.",
     ),
+    Difference(
+        release="0.5.0",
+        case="payment_methods: By transfer, from hello to delivered, after a rejected proof",
+        now=[
+            "step 4: the reply lacks 'Cara bayar: transfer bank'",
+            "step 7: the reply lacks '1234567890'",
+            "step 7: the reply lacks 'foto buktinya'",
+        ],
+        corrects="A yes with a way to pay that the recap had offered placed no order.",
+    ),
     Difference(release="0.4.0", case="outage: owner", now="paused", corrects=_STUCK_WITH_STAFF),
     Difference(release="0.4.0", case="outage: pauses", now=1, corrects=_STUCK_WITH_STAFF),
     Difference(

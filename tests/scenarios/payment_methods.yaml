@@ -20,9 +20,6 @@ chat:
   - customer: halo kak
   - customer: 2 donat kentang, kirim ke Jl. Riau 5 Bandung
   - customer: ya, transfer aja
-  - reply: ["Cara bayar: transfer bank"]
-  - reply_lacks: [Bisa juga]
-  - customer: ya
   - reply: ["1234567890", foto buktinya]
   - reply_lacks: ["/pay/", tautan]
   - customer: {photo: blurred}

@@ -94,6 +94,16 @@ class WorkShop(PackingShop):
         await DealService(self.uow).propose(self.shop.id, UUID(basket["id"]), DealTerms(percent=10))
         return chat
 
+    async def agreed_order(self):
+        basket = await self.must("POST", "/orders", {"customer_id": await self.customer()})
+        chat = await self.chat(basket)
+        then = await self.db.fetchval("SELECT platform_now() - interval '11 minutes'")
+        await self.db.execute("UPDATE orders SET created_at = $2 WHERE id = $1", basket["id"], then)
+        await self.db.execute(
+            "UPDATE conversations SET agreed_at = $2 WHERE id = $1", chat.id, then
+        )
+        return chat
+
     async def ticket(self):
         chat = await self.chat()
         await TicketService(self.uow).open_in_chat(

@@ -151,7 +151,7 @@ async def test_a_failed_call_that_the_model_repeats_keeps_its_key(open_shop, rec
 
 
 async def test_invalid_arguments_and_unknown_tools_are_not_sent(open_shop, receiver):
-    calls = (("custom_book", {"guests": "4"}), ("custom_book", {"customer": 1}), ("custom_x", {}))
+    calls = (("custom_book", {"guests": "x"}), ("custom_book", {"customer": 1}), ("custom_x", {}))
     model = ScriptedModel(asks(*calls), says(SORRY))
     async with open_shop(model) as chat_env:
         await add_tool(chat_env, receiver)

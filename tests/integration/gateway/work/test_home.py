@@ -32,6 +32,7 @@ async def cause_everything(work):
     causes = (work.model_outage, work.hand_over, work.question, work.deal, work.proof, work.ticket)
     for cause in (*causes, work.cancel_request, work.return_request, work.overpayment, work.paid):
         await cause()
+    await work.agreed_order()
     await work.failed_booking()
     await work.transfer()
     await work.late_payout()
@@ -57,9 +58,9 @@ async def test_badges_and_tabs_agree_with_home_for_each_member(http, work, owner
 
     each_once = {kind.english.title: 1 for kind in KINDS}
     assert await home() == each_once | {"Parcels to pack": 2}
-    assert await badges(owner) == {"inbox": 4, "orders": 1, "tickets": 2}
+    assert await badges(owner) == {"inbox": 5, "orders": 1, "tickets": 2}
     tab = await work.must("GET", "/conversations?view=needs_person")
-    assert [chat["needs_person"] for chat in tab["data"]] == [True] * 4
+    assert [chat["needs_person"] for chat in tab["data"]] == [True] * 5
     assert set(await home(packer)) == {
         *("Parcels to pack", "Orders for pick-up", "Orders for a later day"),
         "Failed courier bookings",

@@ -21,8 +21,8 @@ RETURN = "Returns to handle"
 
 # The method of `WorkShop` that causes what the texts say, the line on Home, and the texts.
 PROMISES = [
-    ("hand_over", CHAT, "system._HAND_OVER system._AFTER_WORDS"),
-    ("hand_over", CHAT, "system._AWAY system._AWAY_AFTER_WORDS"),
+    ("hand_over", CHAT, "system._HAND_OVER system._AFTER_BLOCKS"),
+    ("hand_over", CHAT, "system._AWAY system._STILL_AWAY"),
     ("model_outage", "The AI could not answer", "system._HOLDING"),
     ("question", "Answers that the AI promised", "system.STAFF_ASKED_LINES delivery.staff_asked"),
     ("deal", "Deals to approve", "deals.waiting"),

@@ -58,7 +58,7 @@ def test_a_shop_with_every_feature_offers_twelve_tools_besides_those_for_labels(
     tools = offer(features=features, delivery=DeliveryRules(area=Area(cities=("Bandung",))))
 
     assert len(tools.keys() - LABEL_TOOLS) == 12
-    assert tools["quote_total"].keys() - tools["change_order"].keys() == {"more_follows"}
+    assert tools["quote_total"].keys() - tools["change_order"].keys() == {"agreed", "more_follows"}
 
 
 def test_arguments_need_their_feature() -> None:
@@ -96,7 +96,7 @@ def test_shops_of_one_shape_share_their_schemas() -> None:
 def test_the_fixed_part_of_the_prompt_does_not_grow() -> None:
     schemas = schemas_with(REGISTRY, (), ToolSettings.of(SHOP))
 
-    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) <= 8600
+    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) <= 8900
 
 
 def test_the_checking_models_instructions_do_not_grow() -> None:
