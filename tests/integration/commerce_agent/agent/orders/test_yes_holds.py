@@ -120,6 +120,30 @@ async def test_a_way_to_pay_without_a_yes_is_asked_about_in_one_line(chat):
     assert (await chat.status(), await open_work(chat)) == ("draft", 0)
 
 
+async def test_the_reply_to_a_change_that_is_no_yes_is_not_written_again(chat):
+    await recap(chat)
+    chat.model.verdicts(NO)
+    reply = await chat.say("bisa bayar disana?", asks(quote(payment="cash", reply="Bisa, Kak.")))
+    assert reply.startswith("Bisa, Kak.\n\n🧾 *Perubahan:*")
+    assert last_check(chat)["draft"] == "Bisa, Kak."
+
+
+@pytest.mark.parametrize(
+    "calls",
+    [
+        [("add_to_order", {"product": "p9z", "quantity": 1}), quote()],
+        [quote(recipient="Rina")],
+        [quote(note="")],
+    ],
+    ids=["a wish failed", "another recipient", "the note is lost"],
+)
+async def test_a_yes_does_not_cover_what_she_could_not_expect(chat, calls):
+    await recap(chat, **HOME, note="es kopi")
+    chat.model.verdicts(YES)
+    await chat.say("ya, sama roti buat Rina", asks(*calls), *[says("[[order]]")] * (len(calls) - 1))
+    assert await chat.status() == "draft"
+
+
 @pytest.mark.parametrize(
     ("change", "told"),
     [
@@ -250,7 +274,8 @@ async def test_a_customer_who_agreed_and_fell_silent_is_open_work(chat, text, ag
     await chat.say(text, asks(quote(items=THREE, agreed=agreed)))
     assert await open_work(chat) == 0
 
-    await chat.say("udh jalan blm?", says("Belum, Kak. Lanjut pesan?"))
+    await chat.say("udh jalan blm?", says("Belum, Kak."))
+    await chat.say("kok?", says("Lanjut pesan?"))
     await chat.wait(minutes=11)
     assert await open_work(chat) == 1
 
@@ -259,13 +284,13 @@ async def test_a_customer_who_agreed_and_fell_silent_is_open_work(chat, text, ag
     assert (await chat.status(), await open_work(chat)) == ("confirmed", 0)
 
 
-@pytest.mark.parametrize("end", ["waits", "staff"])
-async def test_that_work_ends_if_she_wants_to_wait_or_staff_reply(chat, end):
+@pytest.mark.parametrize("end", ["cancels", "staff"])
+async def test_that_work_ends_if_she_cancels_or_staff_reply(chat, end):
     env = chat.chat_env
     await recap(chat)
     await chat.say("ya, jadi 3", asks(quote(items=THREE)))
-    if end == "waits":
-        await chat.say("eh nanti dulu", says("Baik, Kak."))
+    if end == "cancels":
+        await chat.say("batal", asks(("change_order", {"action": "cancel"})), says("Baik, Kak."))
     else:
         await env.people.send_as_staff(
             env.tenant, await env.conversation_id(), "jadi?", actor="Ani"

@@ -16,13 +16,14 @@ TOTAL = 50_000
 @pytest.fixture
 def open_recap(open_shop, tmp_path):
     @asynccontextmanager
-    async def open_chat(*answers, method="transfer", amount=TOTAL):
+    async def open_chat(*answers, method="transfer", amount=TOTAL, verdicts=()):
         reader = amount and Reader(is_receipt=True, amount=amount)
         model = a_sale(method, *answers)
         resources = {"files": Photos(), "receipts": reader}
         async with open_shop(model, media_dir=tmp_path, resources=resources) as chat_env:
             await chat_env.db.execute("UPDATE llm_configs SET sees_images = $1", bool(reader))
             await recap(chat_env)
+            model.verdicts(*verdicts)
             yield chat_env
 
     return open_chat
@@ -70,6 +71,14 @@ async def test_a_yes_that_comes_with_the_receipt_needs_no_question(open_recap, y
 
         [confirmation] = (await chat_env.bubbles())[sent:]
         assert_asks_no_payment(confirmation)
+        await assert_held_for_proof(chat_env)
+
+
+async def test_a_late_yes_with_the_receipt_holds_if_the_checking_model_agrees(open_recap):
+    async with open_recap(verdicts=['{"consent": "yes"}']) as chat_env:
+        await chat_env.db.execute("UPDATE sends SET ended_at = ended_at - interval '2 hours'")
+
+        assert_asks_no_payment(await send_photo(chat_env, "ya"))
         await assert_held_for_proof(chat_env)
 
 

@@ -11,6 +11,7 @@ from commerce_agent.application.agent_tools.context import AgentContext, Consent
 from commerce_agent.application.agent_tools.free_text import is_harmless
 from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK
 from commerce_agent.application.ports.catalogue import CatalogueSearch
+from commerce_agent.application.ports.turns.background import Background
 from commerce_agent.application.ports.turns.sent_questions import MAX_RECAP_AGE
 from commerce_agent.application.ports.turns.shop_agent import (
     Block,
@@ -76,21 +77,35 @@ def _answers(
 
 
 def agreed_recap(turn: Turn, heard: Sequence[CustomerMessageStep]) -> Question | None:
-    """Return the recap that a plain yes confirms without a verdict, also beside its receipts."""
+    """Return the recap that a plain yes confirms without a verdict."""
     asked = turn.asked
-    if asked is None or _is_late(asked, turn.now) or has_lapsed(asked, turn.history, turn.now):
+    if asked is None or _is_late(asked, turn.now):
         return None
+    return asked.question if is_plain_answer(turn, heard) else None
+
+
+def _without_receipts(
+    asked: PendingRecap, background: Background, heard: Sequence[CustomerMessageStep]
+) -> list[CustomerMessageStep]:
+    """Leave only the captions of the receipts that were sent for this recap."""
     receipts = {
         proof.id
-        for proof in turn.background.unmatched_proofs
+        for proof in background.unmatched_proofs
         if proof.read_amount and proof.basket_id == asked.question.order_id
     }
-    words = [
+    return [
         replace(step, content_type="text", text=step.words) if step.message_id in receipts else step
         for step in heard
         if step.words or step.message_id not in receipts
     ]
-    return confirmed_recap(asked, words)
+
+
+def is_plain_answer(turn: Turn, heard: Sequence[CustomerMessageStep]) -> bool:
+    """Check for a plain yes to a recap that has not lapsed, also beside its receipts."""
+    asked = turn.asked
+    if asked is None or has_lapsed(asked, turn.history, turn.now):
+        return False
+    return confirmed_recap(asked, _without_receipts(asked, turn.background, heard)) is not None
 
 
 def unconfirming_tap(
@@ -209,7 +224,8 @@ class ProposedConsent:
         """
         text = context.said
         _require_no_veto(context, order.payment_method, quote)
-        heard = [_confirm_tap_as_code(asked, each) for each in context.heard]
+        words = _without_receipts(asked, context.background, context.heard)
+        heard = [_confirm_tap_as_code(asked, each) for each in words]
         if has_lapsed(asked, context.history, context.now) or not may_answer(asked, heard):
             raise AnswersSomethingElse
         recap = unsent_recap(context.blocks)
@@ -220,8 +236,10 @@ class ProposedConsent:
         since = "" if is_open else last_reply(context.history)
         unusual = _unusual(context, asked, order)
         verdict = await context.ask_consent(
-            recap_text(order, (), context.language), since, text, unusual
+            recap_text(order, (), context.language), since, text, **unusual
         )
+        if verdict is Consent.NO and recap:
+            raise NotAgreed("Not placed: this is no yes. Answer them, and end with the block.")
         if verdict is Consent.NO:
             raise NotAgreed(
                 "Not placed: this is not a yes to the recap as it stands. If they want another way"

@@ -43,9 +43,9 @@ class Consent(StrEnum):
     """Also the verdict of a checking model that is off or has failed."""
 
 
-AskConsent: TypeAlias = Callable[[str, str, str, Mapping[str, str]], Awaitable[Consent]]
-"""Takes a recap's text, the shop's last reply if it is another, the unanswered words, and what is
-unusual about them."""
+AskConsent: TypeAlias = Callable[..., Awaitable[Consent]]
+"""Takes a recap's text, the shop's last reply if it is another, and the unanswered words.
+Keywords say what is unusual about them."""
 AskCancellation: TypeAlias = Callable[[str, str, str], Awaitable[Consent]]
 """Takes an order's text, the shop's last reply and the customer's unanswered words."""
 AskSafety: TypeAlias = Callable[[str, str], Awaitable[Consent]]
@@ -54,7 +54,7 @@ AskSilence: TypeAlias = Callable[[], Awaitable[Consent]]
 """Asks whether the unanswered messages can do without a reply."""
 
 
-async def always_unsure(*texts: object) -> Consent:
+async def always_unsure(*texts: str, **more: str) -> Consent:
     """Answer as a shop without a checking model does."""
     return Consent.UNSURE
 
@@ -99,7 +99,7 @@ class AgentContext:
     last_delivery: Delivery | None = None
     """Where the customer's latest shipped order went, as read before the turn."""
     has_confirmed: bool = False
-    """True if this turn may have placed an order since."""
+    """True if this turn has placed an order since."""
     has_image: bool = False
     """True while an image of the customer is in the model's view. Code cannot read its text."""
     has_price_list: bool = False

@@ -148,9 +148,9 @@ class Conversation(Aggregate):
         self.promised_at = None
         self.agreed_at = None
 
-    def follow_agreement(self, *, is_new: bool, is_asked: bool, at: datetime) -> None:
-        """Note an AI reply. A yes that placed nothing stays open while replies ask for one."""
-        is_open = is_new or (is_asked and self.agreed_at is not None)
+    def follow_agreement(self, *, is_new: bool, has_same_basket: bool, at: datetime) -> None:
+        """Note an AI reply. A yes that placed nothing stays open as long as its basket."""
+        is_open = is_new or (has_same_basket and self.agreed_at is not None)
         self.agreed_at = at if is_open else None
 
     def promise_answer(self, *, at: datetime) -> bool:

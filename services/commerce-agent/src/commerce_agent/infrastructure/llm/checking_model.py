@@ -1,6 +1,6 @@
 """Asks the shop's checking model a question without tools, and journals its verdict."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
@@ -121,13 +121,7 @@ class CheckingModel:
         return not (chain and chain[0].failed_doubts)
 
     async def consent(
-        self,
-        recap: str,
-        since: str,
-        words: str,
-        unusual: Mapping[str, str],
-        *,
-        left: Callable[[], timedelta],
+        self, recap: str, since: str, words: str, *, left: Callable[[], timedelta], **unusual: str
     ) -> Consent:
         """Ask whether the customer's words agree to a recap. ``left`` gives the turn's time."""
         data = as_result({"recap": recap, "since": since, **unusual, "customer": words})
@@ -148,14 +142,10 @@ class CheckingModel:
     async def silence(self, *, left: Callable[[], timedelta]) -> Consent:
         """Ask whether the unanswered messages ask nothing of the shop."""
         chat = [message for message in self._turn.history if message.by != "platform"]
-        earlier = [
-            {
-                "customer" if message.by == "customer" else "shop": message.text[
-                    -_MAX_EARLIER_LENGTH:
-                ]
-            }
-            for message in chat[-_MAX_EARLIER_MESSAGES:]
-        ]
+        earlier = []
+        for message in chat[-_MAX_EARLIER_MESSAGES:]:
+            author = "customer" if message.by == "customer" else "shop"
+            earlier.append({author: message.text[-_MAX_EARLIER_LENGTH:]})
         texts = [message.text for message in view.customer_messages(self._journal.steps)]
         data = as_result({"earlier": earlier, "customer": texts})
         return await self._yes_or_no(_SILENCE_INSTRUCTIONS, "silence", data, left())

@@ -160,12 +160,14 @@ class _AgentRun:
         self._model = ChatModel(turn, journal, llm, caller, media, self._language, self._time_left)
         checker = CheckingModel(turn, journal, llm, caller)
         self._is_checked = checker.is_on()
+        config = llm.models.get(turn.llm_config_name)
         self._calls = ToolCalls(
             turn,
             journal,
             tools,
             self._language,
             has_checking_model=self._is_checked,
+            sees_images=bool(config and config.sees_images),
             ask_consent=partial(checker.consent, left=self._time_left),
             ask_cancellation=partial(checker.cancellation, left=self._time_left),
             ask_safety=partial(checker.safety, left=self._time_left),

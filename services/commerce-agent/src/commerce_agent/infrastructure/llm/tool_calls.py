@@ -40,9 +40,6 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
     Turn,
 )
-from commerce_agent.application.ports.turns.tool_names import (
-    CONFIRM,
-)
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.domain.entities.orders.errors import BadQuantity
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
@@ -112,7 +109,9 @@ class ToolCalls:
         ask_cancellation: AskCancellation = always_unsure,
         ask_safety: AskSafety = always_unsure,
         ask_silence: AskSilence = always_unsure,
+        sees_images: bool = False,
     ) -> None:
+        self._sees_images = sees_images
         self._ask_consent = ask_consent
         self._ask_cancellation = ask_cancellation
         self._ask_safety = ask_safety
@@ -296,8 +295,8 @@ class ToolCalls:
             delivery=turn.shop.delivery,
             opening_hours=turn.shop.opening_hours,
             last_delivery=turn.customer.last_delivery,
-            has_confirmed=any(done.request.name == CONFIRM for done in steps),
-            has_image=bool(images_in_view(turn.history, incoming)),
+            has_confirmed=view.has_placed_order(steps),
+            has_image=self._sees_images and bool(images_in_view(turn.history, incoming)),
             has_price_list=turn.customer.has_price_list,
             has_phone=turn.customer.has_phone,
             storefront_url=turn.shop.storefront_url,

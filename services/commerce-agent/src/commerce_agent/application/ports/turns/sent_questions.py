@@ -78,6 +78,9 @@ def answered_question(
 
 
 def last_recap(questions: Sequence[SentQuestion], now: datetime) -> Question | None:
-    """Return the newest recap that the customer has received within `MAX_RECAP_AGE`."""
-    recent = (sent.question for sent in reversed(questions) if now - sent.at <= MAX_RECAP_AGE)
-    return next((question for question in recent if isinstance(question, Question)), None)
+    """Return the newest recap that the customer first received within `MAX_RECAP_AGE`."""
+    recaps = [sent.question for sent in questions if isinstance(sent.question, Question)]
+    if not recaps:
+        return None
+    shown_at = min(sent.at for sent in questions if sent.question == recaps[-1])
+    return recaps[-1] if now - shown_at <= MAX_RECAP_AGE else None

@@ -38,6 +38,8 @@ CONFIRM_STEP: Final = ModelResponseStep(
     text="", tool_calls=(ToolRequest(id="agreed", name=CONFIRM, args={}),)
 )
 """Places the order after a yes. The checking model judges one that is not plain."""
+CONFIRM_CHANGED: Final = ToolRequest(id="changed", name=CONFIRM, args={})
+"""Tries the customer's words as a yes to a recap that this turn has changed."""
 CANCEL_STEP: Final = ModelResponseStep(
     text="", tool_calls=(ToolRequest(id="agreed", name=CHANGE_ORDER, args={"action": "cancel"}),)
 )

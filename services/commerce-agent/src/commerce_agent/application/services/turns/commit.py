@@ -11,7 +11,10 @@ from commerce_agent.application.services.conversations.hand_over import hand_ove
 from commerce_agent.application.services.message_parts import text_parts, with_images
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import TurnContext
-from commerce_agent.application.services.turns.journal_view import customer_messages
+from commerce_agent.application.services.turns.journal_view import (
+    customer_messages,
+    has_placed_order,
+)
 from commerce_agent.application.services.turns.open_question import with_open_question
 from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -142,9 +145,8 @@ async def _queue_reply(
         conversation, parts, kind=SendKind.AI, reply_id=reply_id, turn_id=context.turn_id
     )
     await _link_recaps(uow, draft, reply_id)
-    asks_to_order = any(isinstance(part.question, Question) for part in parts)
     conversation.follow_agreement(
-        is_new=draft.has_agreed, is_asked=asks_to_order, at=commit_context.now
+        is_new=draft.has_agreed, has_same_basket=_has_same_basket(context), at=commit_context.now
     )
     await uow.turns.end(
         context.turn_id,
@@ -163,6 +165,12 @@ async def _queue_reply(
         at=commit_context.now,
     )
     return True
+
+
+def _has_same_basket(context: TurnContext) -> bool:
+    """Check that the customer had a basket before this turn, and that the turn did not place it."""
+    steps = [entry.body for entry in context.entries]
+    return context.turn.background.may_have_basket and not has_placed_order(steps)
 
 
 async def _link_recaps(uow: UnitOfWork, draft: Draft, reply_id: ReplyId) -> None:

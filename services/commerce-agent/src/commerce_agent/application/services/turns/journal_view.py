@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
+from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.ports.turns.shop_agent import (
     Block,
     CustomerMessageStep,
@@ -162,6 +163,10 @@ def called_tool_since_last_message(steps: Sequence[JournalStep], tool: str) -> b
 def has_handed_over(exchange: Exchange) -> bool:
     """Check whether the conversation was handed over in this exchange."""
     return any(done.action == HAND_OVER and not done.error for done in exchange.done.values())
+
+
+def has_placed_order(steps: Sequence[JournalStep]) -> bool:
+    return any(done.outcome is Outcome.PLACED for done in tool_result_steps(steps))
 
 
 def has_placed(exchange: Exchange) -> bool:

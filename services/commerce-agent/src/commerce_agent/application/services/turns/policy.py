@@ -11,7 +11,7 @@ from typing import Final, TypeAlias
 
 from commerce_agent.application.agent_tools.cancellation import confirmed_cancellation
 from commerce_agent.application.agent_tools.confirmation import (
-    agreed_recap,
+    is_plain_answer,
     seems_to_confirm,
     unconfirming_tap,
 )
@@ -85,7 +85,10 @@ def _take_cart(now: Situation) -> Action | None:
 
 def _take_receipt(now: Situation) -> Action | None:
     """Answer a receipt, unless a yes came with it: the confirmation then tells of it."""
-    return None if agreed_recap(now.turn, now.messages) else code_steps.proof_step(now.steps)
+    is_refused = any(done.error for done in view.tool_result_steps(now.steps))
+    if is_plain_answer(now.turn, now.messages) and not is_refused:
+        return None
+    return code_steps.proof_step(now.steps)
 
 
 def _check_waiting_draft(now: Situation) -> Action | None:
@@ -93,7 +96,9 @@ def _check_waiting_draft(now: Situation) -> Action | None:
 
 
 def _place_order_on_yes(now: Situation) -> Action | None:
-    is_yes = agreed_recap(now.turn, now.messages) or seems_to_confirm(now.turn.asked, now.messages)
+    is_yes = is_plain_answer(now.turn, now.messages) or seems_to_confirm(
+        now.turn.asked, now.messages
+    )
     return code_steps.CONFIRM_STEP if is_yes and not now.has_called(CONFIRM) else None
 
 

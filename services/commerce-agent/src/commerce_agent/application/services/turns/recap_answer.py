@@ -1,10 +1,7 @@
 """The rules for a message that answers a recap and also changes the basket."""
 
-from typing import Final
-
 from commerce_agent.application.agent_tools import confirmation
 from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK
-from commerce_agent.application.ports.turns.actions import Outcome
 from commerce_agent.application.ports.turns.shop_agent import (
     ModelResponseStep,
     Question,
@@ -17,12 +14,10 @@ from commerce_agent.application.ports.turns.tool_names import (
     QUOTE_TOTAL,
 )
 from commerce_agent.application.services.turns import journal_view as view
-from commerce_agent.application.services.turns.code_steps import customer_text
+from commerce_agent.application.services.turns.code_steps import CONFIRM_CHANGED, customer_text
 from commerce_agent.application.services.turns.situation import Situation
 from commerce_agent.domain.services.intents.consent import opens_with_yes
 from commerce_agent.domain.services.text.blocks import strip_placeholders
-
-_CONFIRM_CHANGED: Final = ToolRequest(id="changed", name=CONFIRM, args={})
 
 
 def confirm_changed_step(now: Situation) -> ModelResponseStep | None:
@@ -32,7 +27,7 @@ def confirm_changed_step(now: Situation) -> ModelResponseStep | None:
     """
     asked = now.turn.asked
     last = now.last
-    if asked is None or last is None or not _ends_with_recap(last):
+    if asked is None or last is None or not _ends_with_recap(last) or _has_refusal(now):
         return None
     recap = confirmation.unsent_recap(now.blocks)
     if recap is None or not confirmation.covers(asked, recap):
@@ -44,16 +39,16 @@ def confirm_changed_step(now: Situation) -> ModelResponseStep | None:
     is_plain = confirmation.is_yes_with_details(asked, customer_text(now.steps), method)
     if not (is_plain or now.has_checking_model):
         return None
-    return ModelResponseStep(text="", tool_calls=(_CONFIRM_CHANGED,))
+    return ModelResponseStep(text="", tool_calls=(CONFIRM_CHANGED,))
 
 
 def needs_no_words(now: Situation) -> bool:
     """Check that the model gave a recap no words, and code has since asked or placed the order."""
     exchanges = view.exchanges(now.steps)
     calls = [exchange.spoken.tool_calls for exchange in exchanges]
-    if (_CONFIRM_CHANGED,) not in calls:
+    if (CONFIRM_CHANGED,) not in calls:
         return False
-    position = calls.index((_CONFIRM_CHANGED,))
+    position = calls.index((CONFIRM_CHANGED,))
     reply = view.prepared_reply(exchanges[position - 1])
     return (
         bool(reply)
@@ -68,7 +63,7 @@ def has_agreed_in_vain(now: Situation) -> bool:
     It only makes staff look at a chat that goes quiet, so the model's word is enough.
     """
     results = list(view.tool_result_steps(now.steps))
-    if any(result.outcome is Outcome.PLACED or result.action == CANCEL for result in results):
+    if view.has_placed_order(now.steps) or any(result.action == CANCEL for result in results):
         return False
     if confirmation.agreed_recap(now.turn, now.messages):
         return True
@@ -81,7 +76,7 @@ def has_agreed_in_vain(now: Situation) -> bool:
 
 def _implies_yes(request: ToolRequest) -> bool:
     if request.name == CONFIRM:
-        return request != _CONFIRM_CHANGED
+        return request != CONFIRM_CHANGED
     return request.action == CHANGE_ORDER or request.args.get("agreed") is True
 
 
@@ -89,3 +84,9 @@ def _ends_with_recap(exchange: view.Exchange) -> bool:
     calls = exchange.spoken.tool_calls
     is_current = not (exchange.heard or exchange.discarded or exchange.checked)
     return is_current and bool(calls) and calls[-1].name == QUOTE_TOTAL
+
+
+def _has_refusal(now: Situation) -> bool:
+    """Check that a wish of the customer has failed, or that their words were already tried."""
+    refused = (result.request for result in view.tool_result_steps(now.steps) if result.error)
+    return any(request.name != CONFIRM or request == CONFIRM_CHANGED for request in refused)

@@ -2,6 +2,7 @@
 
 from typing import Final
 
+from commerce_agent.application.agent_tools.confirmation import has_lapsed
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
     Consent,
@@ -43,7 +44,8 @@ def allowed_silence(now: Situation) -> Silence | None:
 
 
 def _veto(context: AgentContext) -> str | None:
-    if context.open_question or context.asked:
+    asked = context.asked
+    if context.open_question or (asked and not has_lapsed(asked, context.history, context.now)):
         return "A question to the customer is open."
     if not all(map(_is_plain, context.heard)):
         return "They sent more than words, such as a file that may be a receipt."

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from commerce_agent.application.agent_tools.confirmation import NotAgreed
 from commerce_agent.application.agent_tools.knowledge import NEEDS_PERSON
 from commerce_agent.application.agent_tools.order_results import NEEDS_DELIVERY
 from commerce_agent.application.ports.turns.shop_agent import (
@@ -16,6 +17,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Turn,
 )
 from commerce_agent.application.services.turns import journal_view as view
+from commerce_agent.application.services.turns.code_steps import CONFIRM_CHANGED
 from commerce_agent.domain.services.customer_texts.consent import GO_ON_LINES
 from commerce_agent.domain.services.customer_texts.delivery import method_question
 from commerce_agent.domain.services.customer_texts.system import hand_over_after
@@ -64,8 +66,9 @@ class Situation:
             return None
         if self.last.is_waiting_draft:
             return self.last.spoken
-        text = view.prepared_reply(self.last)
-        return replace(self.last.spoken, text=text, tool_calls=()) if text else None
+        exchange = view.exchanges(self.steps)[-2] if _was_no_yes(self.last) else self.last
+        text = view.prepared_reply(exchange)
+        return replace(exchange.spoken, text=text, tool_calls=()) if text else None
 
     @property
     def refusal(self) -> DraftRejectedStep | None:
@@ -123,3 +126,11 @@ class Situation:
             fault=fault,
             parting_words=self.parting_words(),
         )
+
+
+def _was_no_yes(exchange: view.Exchange) -> bool:
+    """Check that code tried a change as a yes in vain, so that the reply to the change holds."""
+    if exchange.heard or exchange.checked or exchange.discarded:
+        return False
+    results = exchange.done.values()
+    return any(done.request == CONFIRM_CHANGED and done.error == NotAgreed.code for done in results)

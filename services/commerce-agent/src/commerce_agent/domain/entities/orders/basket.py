@@ -55,7 +55,7 @@ MAX_LINES = 50
 MAX_QUANTITY = 100_000
 """Upper bound for a tenant's own limit on the quantity per line."""
 RECAP_TTL = timedelta(minutes=30)
-"""Time during which the customer can confirm a recap."""
+"""Time during which a recap can be confirmed without being priced again."""
 
 
 class Basket(OrderState):

@@ -257,7 +257,7 @@ def changes_text(order: Order, before: RecapContent, language: str) -> str:
 
     parts = [_words(language)["removed"].format(name=name) for name in removed]
     parts += [_item(order.line(line.id), language) for line in changed]
-    if now.hand_over != before.hand_over:
+    if now.delivery != before.delivery:
         parts += [_place_and_time(order, language), *_replaces(order, language)]
     if now.details != before.details:
         parts.append(_details(order, language))

@@ -15,6 +15,7 @@ def recap_content(order: Order) -> RecapContent:
     ready_day = order.ready and order.ready.day
     recipient = (delivery.recipient_name, delivery.recipient_phone)
     sender = (delivery.sender_name, delivery.sender_phone)
+    parcel_names = () if order.is_pick_up else (*recipient, *sender)
     charges = (f"{charge.kind} {charge.label} {charge.amount.amount}" for charge in order.charges)
 
     return RecapContent(
@@ -24,8 +25,11 @@ def recap_content(order: Order) -> RecapContent:
             )
             for line in order.lines
         ),
-        hand_over=_digest(order.id, order.replaces, *place, courier, time, ready_day),
+        delivery=_digest(
+            order.id, order.replaces, *place, *parcel_names, courier, time or ready_day
+        ),
         details=_digest(order.id, *recipient, *sender, order.note),
+        has_note=bool(order.note),
         charges=_digest(*charges),
         payment_method=order.payment_method,
         total=order.total.amount,

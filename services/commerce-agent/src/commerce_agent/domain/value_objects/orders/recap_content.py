@@ -20,10 +20,11 @@ class RecapContent:
     """Stored with the recap's question, so it holds the customer's words only as digests."""
 
     lines: tuple[RecapLine, ...]
-    hand_over: str
-    """A digest of the place, the courier and the time, and of the order that this one replaces."""
+    delivery: str
+    """A digest of the place, the courier, the time, a parcel's names, and the replaced order."""
     details: str
     """A digest of the recipient, the sender and the note."""
+    has_note: bool
     charges: str
     """A digest of the fees and discounts."""
     payment_method: PaymentMethod | None
@@ -32,8 +33,10 @@ class RecapContent:
 
     def covers(self, later: "RecapContent") -> bool:
         """Check that a yes to this recap also holds for a later one."""
-        is_same_order = self._goods == later._goods and self.hand_over == later.hand_over
-        return is_same_order and later.total <= self.total and later._due_now <= self._due_now
+        is_same_order = self._goods == later._goods and self.delivery == later.delivery
+        keeps_note = later.has_note or not self.has_note
+        costs_no_more = later.total <= self.total and later._due_now <= self._due_now
+        return is_same_order and keeps_note and costs_no_more
 
     @property
     def _goods(self) -> dict[LineId, int]:
