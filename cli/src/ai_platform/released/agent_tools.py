@@ -13,6 +13,7 @@ from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.basket_lines import CustomItem, find_line, find_variant
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor
 from commerce_agent.application.agent_tools.free_text import validate_free_text
+from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.ports.turns.tool_names import CHECK_PAYMENT, PAY
 from commerce_agent.application.queries.conversation_queries import SourceRow
@@ -156,3 +157,9 @@ def sources_of(tool_steps: Iterable[tuple[Mapping[str, Any], str | None]]) -> li
             texts = {"title": passage["title"], "text": passage["text"]}
             sources[SourceRow(entry_id=UUID(entry_id), relevant=shown["found"], **texts)] = None
     return list(sources)
+
+
+def stock_of(self: HandleRegistry, name: str) -> int | None:
+    """Return the stock of the one variant that a listed name means, if it is counted."""
+    variants = self._variants_named(name)
+    return variants[0].stock if len(variants) == 1 else None

@@ -125,6 +125,17 @@ async def test_a_promised_price_reaches_the_order_through_staff_who_see_the_whol
     assert (placed["status"], placed["total"]) == ("confirmed", 45_000)
 
 
+async def test_a_reply_that_expects_the_recap_says_that_the_deal_waits(chat):
+    quote = ("quote_total", {"delivery": "pick_up", "reply": "[[order]]"})
+    assert await chat.say(WANTS, asks(SEARCH), asks(ADD, deal(), quote)) == waiting_line("id")
+
+    change = ("quote_total", {"items": [{"product": "p1a", "quantity": 3}]})
+    reply = await chat.say("jadi 3", asks(change), "[[order]]")
+
+    assert "× 3" in reply
+    assert reply.endswith(waiting_line("id"))
+
+
 async def test_a_promise_above_a_dearer_recap_is_repaired_into_a_deal(chat):
     quote = ("quote_total", {"delivery": "pick_up", "reply": "Betul, ada paket berdua Rp45.000."})
     chat.model.verdicts('{"unsupported": ["paket berdua Rp45.000"]}')

@@ -111,3 +111,22 @@ async def test_a_line_that_the_result_repeats_is_no_fact(chat):
     steps = (search("obeng Rp7.350"), "Harganya Rp7.350.", "Obeng belum ada, Kak.")
 
     assert await chat.say("ada obeng?", *steps) == "Obeng belum ada, Kak."
+
+
+async def test_a_recap_without_words_names_the_lines_that_were_not_found(chat):
+    quote = ("quote_total", {"delivery": "pick_up", "reply": "[[order]]"})
+    lines = search(NAMES[0], "obeng", "xylofon gratis")
+
+    recap = await chat.say("beras, obeng, xilo", lines, lambda seen: add_clear_lines(seen, quote))
+
+    assert recap.startswith("⚠️ 2 barang di daftar tidak kami temukan: “obeng”.\n\n🧾")
+
+
+async def test_all_lines_that_are_short_of_stock_are_refused_at_once(chat):
+    await chat.chat_env.db.execute("UPDATE variants SET on_hand = 1 WHERE price < 13000")
+
+    await chat.say(MESSAGE, search(*NAMES), add_clear_lines, "Maaf, Kak.")
+
+    short = {each["name"]: each["available"] for each in (chat.error, *chat.error["also_short"])}
+    assert short == dict.fromkeys(NAMES[:2], 1)
+    assert await chat.chat_env.count("orders") == 0

@@ -218,6 +218,13 @@ async def test_stock_is_checked_again(chat):
     assert (await chat.status(), chat.error["available"]) == ("draft", 1)
 
 
+async def test_a_changed_order_that_lacks_stock_asks_for_no_further_yes(chat):
+    await recap(chat)
+    await chat.chat_env.db.execute("UPDATE variants SET on_hand = 1")
+    reply = await chat.say("ya, bayar di toko", asks(quote(payment="cash")), says("Maaf, Kak."))
+    assert (await chat.status(), reply) == ("draft", "Maaf, Kak.")
+
+
 async def test_a_yes_after_the_agreed_time_places_nothing(chat):
     await wait_until_morning(chat)
     await recap(chat, time="jam 11")
@@ -235,14 +242,17 @@ async def test_an_unpaid_pick_up_is_kept_until_its_time(chat):
     assert f"{placed['expires_at'].astimezone(JAKARTA):%H.%M}" == "17.30"
 
 
-async def test_a_yes_that_quotes_the_recap_does_not_hold_after_staff_wrote(chat):
+@pytest.mark.parametrize(
+    ("text", "answers"), [("ya", []), ("ya, tunai", [asks(quote(payment="cash"))])]
+)
+async def test_a_yes_that_quotes_the_recap_does_not_hold_after_staff_wrote(chat, text, answers):
     env = chat.chat_env
     await recap(chat)
     where = (env.tenant, await env.conversation_id())
     await env.people.send_as_staff(*where, "ganti L ya", actor="Ani")
     await env.people.return_to_ai(*where, actor="Ani")
     await chat.deliver()
-    assert "Ringkasan" in await chat.say("ya", quoting="OUT1")
+    assert "Ringkasan" in await chat.say(text, *answers, quoting="OUT1")
     assert await chat.status() == "draft"
 
 

@@ -71,11 +71,6 @@ class HandleRegistry:
             raise UnknownHandle(product=code[:20])
         return handle
 
-    def stock_of(self, name: str) -> int | None:
-        """Return the stock of the one variant that a listed name means, if it is counted."""
-        variants = self._variants_named(name)
-        return variants[0].stock if len(variants) == 1 else None
-
     def any_variant(self, code: str) -> VariantId | None:
         """Return the variant of a code, or the first of those that a name with a colour fits."""
         handle = self.get(code)

@@ -260,6 +260,7 @@ def insufficient_stock(order: Order, error: OutOfStock) -> ToolOutcome:
     return ToolOutcome(
         result=error_result(error.code, error.detail, name=name, available=available),
         facts=(Fact(FactKind.NUMBER, str(available)),),
+        blocks=(Block(name=BASKET_BLOCK, text=""),),  # withdraws this turn's recap
     )
 
 

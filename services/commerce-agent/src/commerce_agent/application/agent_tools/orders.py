@@ -1,10 +1,12 @@
 """Agent tools for the customer's basket and orders."""
 
+from collections import Counter
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
+from typing import Any
 
 from commerce_agent.application.agent_tools import delivery as shipping_results
 from commerce_agent.application.agent_tools import order_results
@@ -54,7 +56,7 @@ from commerce_agent.application.agent_tools.order_requests import request_cancel
 from commerce_agent.application.agent_tools.vouchers import VoucherTools
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.shop_agent import PendingRecap
-from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import (
@@ -72,7 +74,7 @@ from commerce_agent.domain.services.intents.order_confirmation import unknown_wo
 from commerce_agent.domain.services.intents.payment_words import resolve_method
 from commerce_agent.domain.services.orders.changes import is_copy
 from commerce_agent.domain.services.orders.recap_content import recap_content
-from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.deals import DealWaiting
 from commerce_agent.domain.value_objects.orders.stages import Action
@@ -119,14 +121,17 @@ class OrderTools:
     ) -> None:
         """Add ``product`` and every line in ``items``, all or none.
 
-        Raises `UnknownHandle`, `VariantRequired`, and as `OrderService.put_all_in_basket`.
+        Raises `UnknownHandle`, `VariantRequired`, `TooFewInStock`, and as
+        `OrderService.put_all_in_basket`.
         """
         context = await self.customer_orders.with_last_delivery(context)
         requested = [*([(product, quantity)] if product else ()), *items]
+        lines = [await self._item(context, each) for each in requested]
+        await self._require_stock(context, lines)
         await self.orders.put_all_in_basket(
             context.tenant_id,
             context.customer_id,
-            [await self._item(context, each) for each in requested],
+            lines,
             effect=context.change(partial(order_results.basket, context)),
         )
 
@@ -421,12 +426,26 @@ class OrderTools:
     async def _draft(self, context: AgentContext) -> Order:
         return await self.customer_orders.find(context, None, OrderStatus.DRAFT)
 
+    async def _require_stock(self, context: AgentContext, lines: Sequence[OrderItem]) -> None:
+        """Raise `TooFewInStock` for all short lines at once, so that one reply can name them."""
+        wanted: Counter[VariantId] = Counter()
+        for line in lines:
+            wanted[line.variant_id] += line.quantity
+        ids = list(dict.fromkeys(line.product_id for line in lines))
+        rows = await self.products.get_many(context.tenant_id, ids)
+
+        short: list[dict[str, Any]] = [
+            {"name": f"{row.name} {variant.name}".strip(), "available": max(variant.stock, 0)}
+            for row in for_sale(rows)
+            for variant in row.variants
+            if variant.track_stock and wanted[variant.id] > max(variant.stock, 0)
+        ]
+        if short:
+            raise TooFewInStock(**short[0], also_short=short[1:])
+
     async def _item(self, context: AgentContext, line: WantedLine | tuple[str, int]) -> OrderItem:
         wanted = line if isinstance(line, WantedLine) else WantedLine(*line)
         product_id, variant_id = await find_variant(context, self.products, wanted.product)
-        stock = context.handles.stock_of(wanted.product)  # the prompt's list has no counts
-        if stock is not None and stock < wanted.quantity:
-            raise TooFewInStock(name=wanted.product, available=stock)
         return OrderItem(
             product_id=product_id,
             variant_id=variant_id,

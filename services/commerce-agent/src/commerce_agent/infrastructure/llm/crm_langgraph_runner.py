@@ -275,7 +275,7 @@ class _AgentRun:
         problems = await self._check.problems(draft, now.blocks, self._overview, self._time_left())
         if not problems:
             text = self._with_repeated_recap_last(draft.text, now.blocks)
-            return now.draft(now.with_delivery_question(text))
+            return now.draft(now.completed(text))
         answer = self._check.answer(draft, problems, self._language)
         await self._check.reject(draft, problems, answer)
         return None

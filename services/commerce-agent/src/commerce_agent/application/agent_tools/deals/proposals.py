@@ -13,6 +13,7 @@ from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.deals import waiting_line
+from commerce_agent.domain.services.customer_texts.orders import basket_text
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, BadDeal, DealStatus, DealTerms
 from commerce_agent.domain.value_objects.replies import Block
@@ -127,7 +128,9 @@ def waiting_for_staff(context: AgentContext, basket: Order) -> ToolOutcome:
     )
     if is_told:
         outcome = _result(context, basket, f"{_NO_RECAP} The customer knows; do not repeat it.")
-        return replace(outcome, kind=Outcome.ASKED_STAFF)
+        text = f"{basket_text(basket, context.language)}\n\n{waiting_line(context.language)}"
+        optional = Block(name=order_results.BASKET_BLOCK, text=text, is_owed=False)
+        return replace(outcome, blocks=(optional,), kind=Outcome.ASKED_STAFF)
     told = Block(name=DEAL_BLOCK, text=waiting_line(context.language))
     outcome = _result(context, basket, _NO_RECAP, block=told.mark)
     no_recap = Block(name=order_results.BASKET_BLOCK, text="")

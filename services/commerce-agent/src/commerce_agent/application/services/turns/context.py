@@ -259,6 +259,8 @@ def _build_turn(
     left: timedelta,
     public_url: str,
 ) -> Turn:
+    staff_times = [message.at for message in history if message.by == "staff"]
+    since_staff = [sent for sent in snapshot.questions if all(at < sent.at for at in staff_times)]
     return Turn(
         id=turn_id,
         tenant_id=conversation.tenant_id,
@@ -274,7 +276,7 @@ def _build_turn(
         history=history,
         handles=snapshot.handles,
         asked=snapshot.asked,
-        last_recap=last_recap(snapshot.questions, snapshot.now),
+        last_recap=last_recap(since_staff, snapshot.now),
         open_question=open_question,
         now=snapshot.now,
         deadline=left,

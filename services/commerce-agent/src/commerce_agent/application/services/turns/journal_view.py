@@ -16,7 +16,11 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
 )
 from commerce_agent.application.ports.turns.tool_names import CONFIRM, HAND_OVER, PAY, REPLY
-from commerce_agent.domain.services.text.blocks import latest_blocks
+from commerce_agent.domain.services.text.blocks import (
+    latest_blocks,
+    strip_placeholders,
+    unknown_placeholders,
+)
 from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 
@@ -179,7 +183,7 @@ def has_placed(exchange: Exchange) -> bool:
 def are_told_by_blocks(later: Sequence[Exchange]) -> bool:
     """Check that each of their calls has a block, and the customer has not written since."""
     return not any(each.heard or each.discarded for each in later) and all(
-        each.done and all(done.blocks for done in each.done.values()) for each in later
+        each.done and all(blocks([done]) for done in each.done.values()) for each in later
     )
 
 
@@ -188,7 +192,8 @@ def prepared_reply(exchange: Exchange) -> str:
 
     It was written before the results, so it holds only if every call succeeded and has a block or
     an image to send, the check has not rejected it, and the customer has not written since.
-    An empty one sends a question of code's, such as a recap, alone.
+    An empty one sends a question of code's, such as a recap, alone. One that only places a block
+    sends the blocks that came in its place.
     """
     calls = exchange.spoken.tool_calls
     is_open = not (exchange.heard or exchange.checked or exchange.discarded)
@@ -199,7 +204,10 @@ def prepared_reply(exchange: Exchange) -> str:
     )
     if not (isinstance(reply, str) and has_succeeded):
         return ""
-    asking = (block.mark for block in blocks(list(exchange.done.values())) if block.question)
+    written = blocks(list(exchange.done.values()))
+    if not strip_placeholders(reply) and unknown_placeholders(reply, written):
+        return "\n".join(block.mark for block in written if block.is_owed)
+    asking = (block.mark for block in written if block.question)
     return reply.strip() or next(asking, "")
 
 

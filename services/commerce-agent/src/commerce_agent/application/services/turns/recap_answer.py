@@ -69,7 +69,7 @@ def has_agreed_in_vain(now: Situation) -> bool:
         return True
     if not any(block.name == BASKET_BLOCK for block in now.owed_blocks):
         return False
-    if now.turn.last_recap and opens_with_yes(customer_text(now.steps)):
+    if (now.turn.asked or now.turn.last_recap) and opens_with_yes(customer_text(now.steps)):
         return True
     return any(_implies_yes(result.request) for result in results)
 

@@ -17,10 +17,12 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Turn,
 )
 from commerce_agent.application.services.turns import journal_view as view
-from commerce_agent.application.services.turns.code_steps import CONFIRM_CHANGED
+from commerce_agent.application.services.turns.code_steps import CONFIRM_CHANGED, customer_text
 from commerce_agent.domain.services.customer_texts.consent import GO_ON_LINES
 from commerce_agent.domain.services.customer_texts.delivery import method_question
+from commerce_agent.domain.services.customer_texts.orders import not_found_text
 from commerce_agent.domain.services.customer_texts.system import hand_over_after
+from commerce_agent.domain.services.intents.consent import is_quote
 from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
     fallback_reply,
@@ -92,13 +94,23 @@ class Situation:
         images = view.images(self.steps)
         return Draft(text=text, blocks=self.blocks, images=images, shows=view.shows(self.steps))
 
-    def with_delivery_question(self, text: str) -> str:
-        """End a basket that has no words of the model with the question that moves it on."""
+    def completed(self, text: str) -> str:
+        """Add what a basket needs if the model gave it no words: missing goods and a question."""
         results = list(view.tool_result_steps(self.steps))
-        needs_delivery = results and results[-1].details.get(NEEDS_DELIVERY)
-        if not needs_delivery or strip_placeholders(text):
+        if not results or strip_placeholders(text):
             return text
-        return f"{text}\n{method_question(self.turn.shop.shipping, self.language)}"
+
+        lines = [text]
+        searches = [done for done in results if done.action == "search_products"]
+        missing = searches[-1].details.get("not_found", ()) if searches else ()
+        if missing:
+            # the model wrote the queries, and only the customer's own words may go out unchecked
+            written = customer_text(self.steps)
+            names = [query for query in missing if is_quote(query, written)]
+            lines.insert(0, not_found_text(len(missing), names, self.language))
+        if results[-1].details.get(NEEDS_DELIVERY):
+            lines.append(method_question(self.turn.shop.shipping, self.language))
+        return "\n".join(lines)
 
     def parting_words(self, text: str = "") -> str:
         """Build a hand-over's message with the turn's blocks, so that it mentions staff once.

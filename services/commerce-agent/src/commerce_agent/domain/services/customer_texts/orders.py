@@ -50,6 +50,7 @@ _TEXTS: Final = {
         "recap": "🧾 *Ringkasan pesanan*",
         "changed": "🧾 *Perubahan:* {changes}",
         "removed": "tanpa {name}",
+        "not_found": "⚠️ {count} barang di daftar tidak kami temukan",
         "subtotal": "Subtotal: {amount}",
         "total": "*Total: {amount}*",
         "included": "Sudah termasuk {charge}",
@@ -99,6 +100,7 @@ _TEXTS: Final = {
         "recap": "🧾 *Your order*",
         "changed": "🧾 *Changed:* {changes}",
         "removed": "without {name}",
+        "not_found": "⚠️ We could not find {count} of the listed items",
         "subtotal": "Subtotal: {amount}",
         "total": "*Total: {amount}*",
         "included": "Includes {charge}",
@@ -266,6 +268,13 @@ def changes_text(order: Order, before: RecapContent, language: str) -> str:
     if not all(parts):  # a detail was taken out
         return ""
     return _one_line(*parts, _fees(order, language) if now.charges != before.charges else "")
+
+
+def not_found_text(count: int, names: Sequence[str], language: str) -> str:
+    """Format the warning that so many lines of a list are missing, with those that have a name."""
+    warning = _words(language)["not_found"].format(count=count)
+    quoted = ", ".join(f"“{name}”" for name in names)
+    return f"{warning}: {quoted}." if names else f"{warning}."
 
 
 def placed_text(
