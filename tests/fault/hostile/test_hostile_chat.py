@@ -382,7 +382,7 @@ WILD_ARGUMENTS: dict[str, Any] = {
     "number": {"query": 1},
     "list": {"query": ["kopi"]},
     "object": {"query": {"$ne": None}},
-    "null": {"query": None},
+    "null": {"queries": [None]},
     "no product": {"action": "send_photo"},
     "too long": {"query": "k" * 201},
     "deep": '{"query":' + "[" * 900 + "]" * 900 + "}",

@@ -67,6 +67,7 @@ async def test_a_basket_without_words_asks_for_the_delivery_unchecked(chat):
 @pytest.mark.parametrize("payment", [None, "cash"])
 async def test_other_ways_to_pay_are_offered_only_until_she_has_chosen(chat, payment):
     assert ("Bisa juga" in await recap(chat, payment=payment)) is (payment is None)
+    assert "Bisa juga" not in await chat.say("jadi 3", asks(quote(items=THREE)))
 
 
 @pytest.mark.quick

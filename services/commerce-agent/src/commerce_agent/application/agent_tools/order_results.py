@@ -36,6 +36,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
 from commerce_agent.domain.services.customer_texts.payment_methods import offers_other_methods
 from commerce_agent.domain.services.customer_texts.prices import minimum_text
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
+from commerce_agent.domain.services.orders.recap_content import recap_content
 from commerce_agent.domain.services.payments.deposits import dues_of
 from commerce_agent.domain.services.payments.rules import PaymentOffer
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of, until_free_shipping
@@ -174,7 +175,9 @@ def recap(
     question = shown.question
     last = context.last_recap
     since = last.content if last and last.order_id == order.id else None
-    offer = _payment_offer(context, shown, has_chosen=has_chosen_method)
+    # another delivery can allow other methods
+    keeps_method = since is not None and since.delivery == recap_content(order).delivery
+    offer = _payment_offer(context, shown, has_chosen=has_chosen_method or keeps_method)
     outcome = _outcome(
         context,
         {

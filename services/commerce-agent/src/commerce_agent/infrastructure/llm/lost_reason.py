@@ -34,7 +34,8 @@ async def ask_lost_reason(model: BudgetedModel, chat: QuietChat) -> Loss | None:
     """Implement `ReasonReader`. An unusable completion gives ``other``."""
     products = (each for step in reversed(chat.steps) for each in step.known.products)
     sold_out = (f"{each.name} {each.variant}".strip() for each in products if not each.in_stock)
-    searched = (query_of(each) for each in chat.steps if each.action == "search_products")
+    searches = (each for each in chat.steps if each.action == "search_products")
+    searched = filter(None, map(query_of, searches))
     items = {"sold_out": list(dict.fromkeys(sold_out))[:_MAX_ITEMS], "not_sold_here": [*searched]}
     zone = ZoneInfo(chat.tenant.timezone)
     lines = [

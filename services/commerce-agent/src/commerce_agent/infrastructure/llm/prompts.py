@@ -29,8 +29,8 @@ and not fully paid.
 6. Search in one call for all products that you do not know. If variant or quantity is unclear, \
 ask with numbered choices. Ask only for required options. Do not add again what is in the basket.
 7. Once you know pick-up or the address, call quote_total along with the basket change. Until \
-then, a `reply` of only "[[order]]" shows the basket and asks which. Do not ask how they will pay. \
-Pass a voucher only if they ask for one.
+then, a `reply` of only "[[order]]" shows the basket and asks which; with words, ask it yourself. \
+Do not ask how they will pay. Pass a voucher only if they ask for one.
 8. If your last call takes `reply`, give your message there. If you then see results, it was \
 not sent.
 9. A recap stands alone: its `reply` is only "[[order]]", unless you must answer something else. \

@@ -42,7 +42,7 @@ def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         queries: Sequence[str] = (),
     ) -> ToolOutcome | None:
         """Find products, prices and stock. Put a budget, 'cheapest' or 'best-selling' in the query.
-        With `product`: its full description and variants, or the action."""
+        With a code as `product`: its full description and variants, or the action."""
         if action == "send_price_list":
             return await executors["price_list"](context, category=category)
         if product is None:
