@@ -15,6 +15,7 @@ from commerce_agent.application.agent_tools.confirmation import (
     unquoted_customer_text,
 )
 from commerce_agent.application.agent_tools.context import Consent
+from commerce_agent.application.ports.turns.background import Background
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     HistoryMessage,
@@ -102,6 +103,7 @@ async def verify_with_yes(heard, *, asked=ASKED, history=None, quote=None, metho
         heard=heard,
         now=AT,
         blocks=(),
+        background=Background(),
         history=history or chat_with()[:1],
         payment_settings=SimpleNamespace(methods=methods),
         ask_consent=AsyncMock(return_value=Consent.YES),

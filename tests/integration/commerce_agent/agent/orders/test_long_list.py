@@ -89,6 +89,7 @@ async def test_the_next_turn_has_the_whole_list_and_the_choices_of_its_first_lin
 
 
 async def test_a_refused_list_names_the_item_at_fault(chat):
+    await chat.chat_env.db.execute("UPDATE variants SET on_hand = 100000")
     items = [{"product": "p1a", "quantity": 1}, {"product": "p2a", "quantity": 99_999}]
     add = asks(("add_to_order", {"items": items}))
 

@@ -25,11 +25,13 @@ MISSED_QUERIES: Final = """jsonb_array_elements_text(
     coalesce(body #> '{details,not_found}', jsonb_build_array(body #> '{request,args,query}')))"""
 """One row for each such query. A step without a query gives one null."""
 ORDER_LOOKUPS: Final = (ORDER_STATUS, "get_customer_orders", CHECK_PAYMENT, PAY)
+# Code asks how to pay after every order, which must not keep that order in view.
+_LOOKUPS: Final = sorted({*ORDER_LOOKUPS, "search_knowledge", "create_ticket"} - {PAY})
 IS_LOOKUP: Final = f"""
     CASE WHEN s.body -> 'outcome' IS NULL
         THEN s.name IN ('search_knowledge', 'get_order_status', 'create_ticket')
              OR s.result ~ '"(rates|ticket|if_approved|untrusted_data)":'
-        ELSE s.body ->> 'action' IN ('search_knowledge', 'create_ticket', {sql_list(ORDER_LOOKUPS)})
+        ELSE s.body ->> 'action' IN ({sql_list(_LOOKUPS)})
              OR s.body -> 'details' ?| ARRAY['rates', 'if_approved', 'untrusted_data'] END
 """
 """The condition that later turns may cite the tool step ``s``."""
