@@ -12,7 +12,7 @@ from sqlalchemy import Table
 from ai_platform.demo.history.follow_ups import BASKET_PAUSE, FollowUpPlan
 from ai_platform.demo.history.plan import STAFF, Visit
 from ai_platform.demo.history.sales import MINUTES_UNTIL
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     JournalStep,
@@ -170,7 +170,7 @@ class Chats:
             result = ToolResultStep(
                 request=request,
                 result=f'{{"products":[{found}]}}',
-                outcome=Outcome.done_if(is_found),
+                outcome=CallOutcome.done_if(is_found),
             )
             steps += [self._response("", request), result]
         steps.append(self._response(text))

@@ -17,7 +17,7 @@ from commerce_agent.application.agent_tools.products.variants import (
     variants_data,
 )
 from commerce_agent.application.ports.catalogue import CatalogueSearch
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.product_queries import (
     ProductQueries,
     ProductRow,
@@ -101,7 +101,7 @@ class CatalogueTools:
             if sum(len(each.variants) for each in whole) > sum(len(r.variants) for r in rows):
                 data["left_out"] = "variants outside the budget; search with `product` for all"
                 rows = await with_customer_prices(context, self.price_lists, whole)
-        return replace(_outcome(context, data, rows), kind=Outcome.done_if(rows))
+        return replace(_outcome(context, data, rows), kind=CallOutcome.done_if(rows))
 
     async def get_product_details(self, context: AgentContext, *, product: str) -> ToolOutcome:
         """Return a product's full description and all its variants.
@@ -135,7 +135,9 @@ class CatalogueTools:
             **stock_data(context, *wanted),
         }
         outcome = _outcome(context, data, [row])
-        outcome = replace(outcome, kind=Outcome.NOTHING, details=_sold_out(context, row, product))
+        outcome = replace(
+            outcome, kind=CallOutcome.NOTHING, details=_sold_out(context, row, product)
+        )
         if not notify or any(each.in_stock for each in wanted):
             return outcome
         if self.stock_requests is not None:
@@ -143,7 +145,7 @@ class CatalogueTools:
             def recorded(will_notify: bool) -> ToolOutcome:
                 notify_data = {"will_notify": True} if will_notify else _WILL_NOT_NOTIFY
                 result = as_result(data | {"recorded": True} | notify_data)
-                return replace(outcome, result=result, kind=Outcome.DONE)
+                return replace(outcome, result=result, kind=CallOutcome.DONE)
 
             with suppress(RecipientOptedOut):
                 await self.stock_requests.record(
@@ -171,7 +173,7 @@ class CatalogueTools:
         name = shows[image].name if image else row.name
         data = {"product": code, "name": name, "sent_with_reply": image is not None}
         outcome = _outcome(context, data, [row])
-        return replace(outcome, images=tuple(shows), shows=shows, kind=Outcome.done_if(image))
+        return replace(outcome, images=tuple(shows), shows=shows, kind=CallOutcome.done_if(image))
 
     async def _search_list(
         self, context: AgentContext, queries: Sequence[str], category: str | None
@@ -192,7 +194,7 @@ class CatalogueTools:
         outcome = _outcome(context, list_data(context, lines, rows), list(rows.values()))
         not_found = [line.query for line in lines if not line.shown]
         details = {"not_found": not_found} if not_found else {}
-        return replace(outcome, kind=Outcome.done_if(rows), details=details)
+        return replace(outcome, kind=CallOutcome.done_if(rows), details=details)
 
     async def _row(self, context: AgentContext, product: str) -> ProductRow:
         handle = context.handles.get(product)

@@ -9,7 +9,7 @@ from typing import Any, Protocol, TypeAlias, TypeVar
 import orjson
 
 from commerce_agent.application.agent_tools.handles import HandleRegistry
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.background import Background, PromptPassage
 from commerce_agent.application.ports.turns.shop_agent import (
     AnyHandle,
@@ -148,7 +148,7 @@ class ToolOutcome:
     """True if the service already committed the journal step with the change."""
     known: TurnFacts = NO_FACTS
     """The products, orders and passages that the result shows, for the reply check."""
-    kind: Outcome = Outcome.DONE
+    kind: CallOutcome = CallOutcome.DONE
     """What came of the call. A ``result`` made by `error_result` overrides it."""
     details: Mapping[str, Any] = field(default_factory=dict)
     """The JSON values that code reads later, so that it need not parse ``result``."""

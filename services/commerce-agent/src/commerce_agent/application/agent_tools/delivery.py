@@ -37,7 +37,7 @@ from commerce_agent.application.ports.delivery import (
     CouriersUnavailable,
     TrackingNotFound,
 )
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.application.services.delivery import DeliveryService, ShippingQuoteNeeded
 from commerce_agent.application.services.knowledge.questions import QuestionService
@@ -194,7 +194,7 @@ def _failure(
     question = {"needs": code, "note": advice, **data}
     return ToolOutcome(
         result=as_result(question) if is_question else error_result(code, advice, **data),
-        kind=Outcome.ASKED_CUSTOMER,
+        kind=CallOutcome.ASKED_CUSTOMER,
         details=data,
         blocks=(block,),
         known=TurnFacts(orders=(order_fact(order),) if order else ()),

@@ -10,7 +10,7 @@ from commerce_agent.application.agent_tools.context import (
     ToolOutcome,
     as_result,
 )
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import Block
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.knowledge.search import KnowledgeHit, KnowledgeSearch
@@ -110,7 +110,9 @@ class KnowledgeTools:
     ) -> ToolOutcome | None:
         if self.questions is None:
             return outcome
-        asked = replace(outcome, facts=(*outcome.facts, STAFF_NOTIFIED), kind=Outcome.ASKED_STAFF)
+        asked = replace(
+            outcome, facts=(*outcome.facts, STAFF_NOTIFIED), kind=CallOutcome.ASKED_STAFF
+        )
         await self.questions.ask(
             context.tenant_id,
             context.conversation_id,
@@ -135,7 +137,7 @@ def _outcome(
     hits = (*passages, *related)
     return ToolOutcome(
         result=as_result(data | more),
-        kind=Outcome.done_if(passages),
+        kind=CallOutcome.done_if(passages),
         details={"passages": _shown(hits, sent)},
         images=(sent,) if sent else (),
         facts=tuple(Fact(FactKind.SOURCE, str(hit.entry_id)) for hit in hits),

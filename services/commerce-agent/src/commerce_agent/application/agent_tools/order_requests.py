@@ -33,7 +33,7 @@ from commerce_agent.application.agent_tools.destination import (
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.agent_tools.order_results import one_order, order_fact
 from commerce_agent.application.agent_tools.prices import change_prices, difference
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.correction_pricing import unpriced_order
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
@@ -392,7 +392,7 @@ def _acknowledged(
     result = {**data, "order": order.number, "note": _WAITING_NOTE, "block": block.mark}
     return ToolOutcome(
         result=as_result(result),
-        kind=Outcome.ASKED_STAFF,
+        kind=CallOutcome.ASKED_STAFF,
         details={"order": order.number, **data},
         facts=(STAFF_NOTIFIED,),
         known=TurnFacts(orders=(order_fact(order),)),

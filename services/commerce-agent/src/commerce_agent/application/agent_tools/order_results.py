@@ -16,7 +16,7 @@ from commerce_agent.application.agent_tools.context import (
 from commerce_agent.application.agent_tools.deals.data import deal_data
 from commerce_agent.application.agent_tools.vouchers import discount_facts
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
@@ -195,7 +195,7 @@ def recap(
         ),
         state=ConversationState.CHECKOUT,
     )
-    return replace(outcome, blocks=(*outcome.blocks, NO_ESTIMATE), kind=Outcome.SHOWED_RECAP)
+    return replace(outcome, blocks=(*outcome.blocks, NO_ESTIMATE), kind=CallOutcome.SHOWED_RECAP)
 
 
 def _payment_offer(
@@ -235,7 +235,7 @@ def placed(context: AgentContext, order: Order) -> ToolOutcome:
     )
     # The empty block removes a recap made earlier in this turn.
     blocks = (*outcome.blocks, Block(name=BASKET_BLOCK, text=""))
-    return replace(outcome, blocks=blocks, kind=Outcome.PLACED)
+    return replace(outcome, blocks=blocks, kind=CallOutcome.PLACED)
 
 
 def unsent_confirmation(context: AgentContext, order: Order) -> Block | None:
@@ -253,7 +253,7 @@ def cancelled(context: AgentContext, order: Order) -> ToolOutcome:
         Block(name=order.number or BASKET_BLOCK, text=cancelled_text(order, context.language)),
         state=ConversationState.BROWSING,
     )
-    return replace(outcome, kind=Outcome.CANCELLED) if order.number else outcome
+    return replace(outcome, kind=CallOutcome.CANCELLED) if order.number else outcome
 
 
 def insufficient_stock(order: Order, error: OutOfStock) -> ToolOutcome:

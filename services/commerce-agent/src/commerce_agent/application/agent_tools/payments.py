@@ -24,7 +24,7 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderRefused,
     ProviderUnavailable,
 )
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.services.notifications.send import how_to_pay
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.application.services.payments.payment_service import (
@@ -217,7 +217,7 @@ class PaymentTools:
             return replace(
                 thanks,
                 result=as_result({"asks": True, "note": _ASK_NOTE, "block": block.mark}),
-                kind=Outcome.ASKED_CUSTOMER,
+                kind=CallOutcome.ASKED_CUSTOMER,
                 known=TurnFacts(orders=tuple(map(order_fact, (*sent.orders, basket)))),
                 state=ConversationState.CHECKOUT,
                 blocks=(block,),
@@ -253,7 +253,7 @@ class PaymentTools:
         offer = PaymentOffer(settings=settings, alternatives=tuple(methods))
         text = fallback_text(order, offer, context.language, is_outage=is_outage)
         data: dict[str, object] = {"payment": error.code, "note": _FALLBACK_NOTE}
-        outcome = replace(_cannot_pay(context, order, data, text), kind=Outcome.FAILED)
+        outcome = replace(_cannot_pay(context, order, data, text), kind=CallOutcome.FAILED)
         return outcome if methods else replace(outcome, facts=(STAFF_NOTIFIED,))
 
     async def _file_claim(self, context: AgentContext, number: str | None) -> SentProofs:

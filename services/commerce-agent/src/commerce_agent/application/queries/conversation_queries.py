@@ -7,7 +7,7 @@ from enum import StrEnum
 from typing import Any, Final, Literal, Protocol, TypeAlias
 from uuid import UUID
 
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.text.message_text import (
@@ -218,7 +218,7 @@ class StepRow:
     """A model response's likely sources among the knowledge in its prompt."""
     action: str | None = None
     """This and the following fields are those of a `ToolResultStep`."""
-    outcome: Outcome | None = None
+    outcome: CallOutcome | None = None
     error: str | None = None
     details: Mapping[str, Any] = field(default_factory=dict)
 
@@ -226,7 +226,7 @@ class StepRow:
     def sources(self) -> list[SourceRow]:
         """The knowledge passages that this step showed."""
         ids = [value for kind, value in self.body.get("facts", ()) if kind == FactKind.SOURCE]
-        is_found = self.outcome is Outcome.DONE
+        is_found = self.outcome is CallOutcome.DONE
         return [
             SourceRow(
                 entry_id=UUID(entry_id),

@@ -6,7 +6,7 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.agent_tools.context import as_result
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.label import (
@@ -171,7 +171,7 @@ class LabelService:
                     "unknown": [name for name in names if _key(name) not in known],
                 }
             )
-            await uow.commit(_tool_result(effect, result, Outcome.done_if(known)))
+            await uow.commit(_tool_result(effect, result, CallOutcome.done_if(known)))
         return result
 
     async def unlabel_by_ai(
@@ -204,7 +204,7 @@ class LabelService:
                     uow, LabelAssignment(conversation_id, label.id), AppliedBy.AI
                 )
             result = as_result({"removed": removed})
-            await uow.commit(_tool_result(effect, result, Outcome.done_if(removed)))
+            await uow.commit(_tool_result(effect, result, CallOutcome.done_if(removed)))
         return result
 
 
@@ -254,7 +254,9 @@ def _key(name: str) -> str:
     return " ".join(name.split()).casefold()
 
 
-def _tool_result(effect: EffectKey | None, result: str, outcome: Outcome) -> ToolResultStep | None:
+def _tool_result(
+    effect: EffectKey | None, result: str, outcome: CallOutcome
+) -> ToolResultStep | None:
     if effect is None:
         return None
     return ToolResultStep(request=effect.request, result=result, outcome=outcome)

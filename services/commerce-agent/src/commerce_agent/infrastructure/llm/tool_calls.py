@@ -30,7 +30,7 @@ from commerce_agent.application.agent_tools.context import (
 from commerce_agent.application.agent_tools.custom_tools import CALL_CUSTOM_TOOL
 from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     Effect,
     EffectAlreadyApplied,
@@ -352,7 +352,7 @@ def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
     return ToolResultStep(
         request=request,
         result=str(outcome.result),
-        outcome=Outcome.of_error(error) if error else outcome.kind,
+        outcome=CallOutcome.of_error(error) if error else outcome.kind,
         error=error,
         details=details,
         facts=outcome.facts,

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, Field, model_validator
 
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.services.conversations.inbox_service import InboxChanges
 from commerce_agent.application.services.inbound.attachments import BadFile
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
@@ -235,7 +235,7 @@ class TraceStepResponse(ResponseBody):
     milliseconds: int | None
     at: datetime
     action: str | None = Field(default=None, description="What a tool call asked for.")
-    outcome: Outcome | None = Field(default=None, description="What came of a tool call.")
+    outcome: CallOutcome | None = Field(default=None, description="What came of a tool call.")
     error: str | None = Field(default=None, description="The code of a tool call's error.")
 
 

@@ -8,7 +8,7 @@ from typing import Final
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.order import Order
@@ -130,11 +130,11 @@ def waiting_for_staff(context: AgentContext, basket: Order) -> ToolOutcome:
         outcome = _result(context, basket, f"{_NO_RECAP} The customer knows; do not repeat it.")
         text = f"{basket_text(basket, context.language)}\n\n{waiting_line(context.language)}"
         optional = Block(name=order_results.BASKET_BLOCK, text=text, is_owed=False)
-        return replace(outcome, blocks=(optional,), kind=Outcome.ASKED_STAFF)
+        return replace(outcome, blocks=(optional,), kind=CallOutcome.ASKED_STAFF)
     told = Block(name=DEAL_BLOCK, text=waiting_line(context.language))
     outcome = _result(context, basket, _NO_RECAP, block=told.mark)
     no_recap = Block(name=order_results.BASKET_BLOCK, text="")
-    return replace(outcome, blocks=(no_recap, told), kind=Outcome.ASKED_STAFF)
+    return replace(outcome, blocks=(no_recap, told), kind=CallOutcome.ASKED_STAFF)
 
 
 def _without_wait(context: AgentContext, basket: Order) -> ToolOutcome:

@@ -10,7 +10,7 @@ from commerce_agent.application.agent_tools.catalogue import product_fact, with_
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.products.variants import axes_of, short_names
 from commerce_agent.application.ports.catalogue import CatalogueSearch
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.services.customer_texts import products as texts
@@ -43,7 +43,7 @@ class PriceListTool:
         if found.near or not found.products:
             categories = await self.search.categories(context.tenant_id)
             result = as_result({"listed": 0, "categories": categories})
-            return ToolOutcome(result=result, kind=Outcome.NOTHING)
+            return ToolOutcome(result=result, kind=CallOutcome.NOTHING)
 
         rows = await with_customer_prices(context, self.price_lists, found.products)
         count, text = _fitting_list(context, rows, found.total)

@@ -18,7 +18,7 @@ _Condition: TypeAlias = Callable[[_Arguments], bool]
 _OUTAGES: Final = ("tool_unavailable", "tool_failed")
 
 
-class Outcome(StrEnum):
+class CallOutcome(StrEnum):
     """What came of a tool call."""
 
     DONE = auto()
@@ -36,11 +36,11 @@ class Outcome(StrEnum):
     """A service that the tool needs did not respond."""
 
     @classmethod
-    def of_error(cls, code: str) -> "Outcome":
+    def of_error(cls, code: str) -> "CallOutcome":
         return cls.FAILED if code in _OUTAGES else cls.REFUSED
 
     @classmethod
-    def done_if(cls, has_result: object) -> "Outcome":
+    def done_if(cls, has_result: object) -> "CallOutcome":
         return cls.DONE if has_result else cls.NOTHING
 
 

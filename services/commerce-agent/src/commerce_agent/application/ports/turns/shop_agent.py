@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, Generic, Literal, Protocol, TypeAlias, TypeVar
 
-from commerce_agent.application.ports.turns.actions import Outcome, action_of
+from commerce_agent.application.ports.turns.actions import CallOutcome, action_of
 from commerce_agent.application.ports.turns.background import Background, PromptPassage
 from commerce_agent.application.ports.turns.sent_questions import PendingRecap as PendingRecap
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
@@ -265,7 +265,7 @@ class ToolResultStep:
     """The products, orders and passages that this result shows."""
     action: str = ""
     """The request's action, unless another is given."""
-    outcome: Outcome = Outcome.DONE
+    outcome: CallOutcome = CallOutcome.DONE
     error: str | None = None
     """The code of the error that the model got."""
     details: Mapping[str, Any] = field(default_factory=dict)

@@ -8,7 +8,7 @@ from typing import Final, NamedTuple, TypeAlias
 
 from commerce_agent.application.agent_tools.customer_orders import NoOrder
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import HistoryMessage, ToolResultStep
 from commerce_agent.application.ports.turns.tool_names import (
     CANCEL,
@@ -138,7 +138,7 @@ def _is_after_sale(step: ToolResultStep) -> bool:
 
 def _loss_after(step: ToolResultStep) -> Loss | None:
     """Return the loss if the chat ended with this step; ``None`` if it concerns no product."""
-    if step.action == "search_products" and step.outcome is Outcome.NOTHING:
+    if step.action == "search_products" and step.outcome is CallOutcome.NOTHING:
         return Loss(LostReason.NOT_SOLD_HERE, query_of(step))
     if sold_out := step.details.get("name" if step.error == OutOfStock.code else "sold_out"):
         return Loss(LostReason.SOLD_OUT, sold_out)

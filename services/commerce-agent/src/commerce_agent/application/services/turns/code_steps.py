@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from itertools import dropwhile
 from typing import Final
 
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     JournalStep,
@@ -55,7 +55,7 @@ def payment_step(last: view.Exchange | None) -> ModelResponseStep | None:
         return None
     reply = last.spoken.tool_calls[-1].args.get(REPLY)
     *earlier, placed = last.done.values()
-    has_unread_results = any(done.outcome is not Outcome.SHOWED_RECAP for done in earlier)
+    has_unread_results = any(done.outcome is not CallOutcome.SHOWED_RECAP for done in earlier)
     if not isinstance(reply, str) or last.heard or has_unread_results:
         return _call("placed", ORDER_STATUS, about="how_to_pay")
     marks = (each.mark for each in placed.blocks if each.text)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     Block,
     CustomerMessageStep,
@@ -170,7 +170,7 @@ def has_handed_over(exchange: Exchange) -> bool:
 
 
 def has_placed_order(steps: Sequence[JournalStep]) -> bool:
-    return any(done.outcome is Outcome.PLACED for done in tool_result_steps(steps))
+    return any(done.outcome is CallOutcome.PLACED for done in tool_result_steps(steps))
 
 
 def has_placed(exchange: Exchange) -> bool:

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from pydantic import TypeAdapter
 
-from commerce_agent.application.ports.turns.actions import Outcome
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.background import Background, Lookup, PublicVoucher
 from commerce_agent.domain.entities.payments.proof import UnmatchedProof
 from commerce_agent.domain.entities.tenant import Tenant
@@ -230,7 +230,7 @@ def _lookups(rows: list[Any], tenant: Tenant) -> Iterator[Lookup]:
         known = _FACTS.validate_python(body.get("known", {}))
         for text in known.knowledge:
             if text in passages and text not in seen:
-                shown = {"passage": text} if step["outcome"] is Outcome.DONE else {}
+                shown = {"passage": text} if step["outcome"] is CallOutcome.DONE else {}
                 yield Lookup(shown=shown, known=TurnFacts(knowledge=(text,)))
         seen += [(name, args), *passages]
 

@@ -10,7 +10,7 @@ from typing import Any, Final, TypedDict
 
 import orjson
 
-from commerce_agent.application.ports.turns.actions import Outcome, action_of
+from commerce_agent.application.ports.turns.actions import CallOutcome, action_of
 from commerce_agent.application.ports.turns.tool_names import CHECK_PAYMENT, ORDER_STATUS, PAY
 from shared.persistence.metadata import sql_list
 
@@ -44,7 +44,7 @@ class StepOutcome(TypedDict):
     """The fields of a `ToolResultStep` that say what happened."""
 
     action: str
-    outcome: Outcome
+    outcome: CallOutcome
     error: str | None
     details: Mapping[str, Any]
 
@@ -55,7 +55,7 @@ def outcome_of(body: Mapping[str, Any]) -> StepOutcome:
         return _derive(body)
     return StepOutcome(
         action=body["action"],
-        outcome=Outcome(body["outcome"]),
+        outcome=CallOutcome(body["outcome"]),
         error=body.get("error"),
         details=body.get("details", {}),
     )
@@ -72,7 +72,7 @@ def _derive(body: Mapping[str, Any]) -> StepOutcome:
     error = data["error"] if isinstance(data["error"], dict) else {}
     code = str(error.pop("code", "error"))
     error.pop("message", None)
-    return StepOutcome(action=action, outcome=Outcome.of_error(code), error=code, details=error)
+    return StepOutcome(action=action, outcome=CallOutcome.of_error(code), error=code, details=error)
 
 
 def _parse(result: str) -> dict[str, Any]:
@@ -82,20 +82,20 @@ def _parse(result: str) -> dict[str, Any]:
     return {}
 
 
-def _outcome(action: str, data: Mapping[str, Any], body: Mapping[str, Any]) -> Outcome:
+def _outcome(action: str, data: Mapping[str, Any], body: Mapping[str, Any]) -> CallOutcome:
     blocks = [block for block in body.get("blocks", ()) if block["text"]]
     is_request = any(block["name"].startswith(("change ", "return ", "deal")) for block in blocks)
     if data.get("confirmed"):
-        return Outcome.PLACED
+        return CallOutcome.PLACED
     if data.get("staff_asked") or (is_request and not data.get("withdrawn")):
-        return Outcome.ASKED_STAFF
+        return CallOutcome.ASKED_STAFF
     if "cancelled" in data and data.get("order"):
-        return Outcome.CANCELLED
+        return CallOutcome.CANCELLED
     if data.get("asks") or "needs" in data:
-        return Outcome.SHOWED_RECAP if "order" in data else Outcome.ASKED_CUSTOMER
+        return CallOutcome.SHOWED_RECAP if "order" in data else CallOutcome.ASKED_CUSTOMER
     if action == "notify_when_back":
-        return Outcome.done_if(data.get("recorded"))
-    return Outcome.done_if(all(data[key] for key in _FINDINGS if key in data))
+        return CallOutcome.done_if(data.get("recorded"))
+    return CallOutcome.done_if(all(data[key] for key in _FINDINGS if key in data))
 
 
 def _details(data: Mapping[str, Any]) -> dict[str, Any]:
