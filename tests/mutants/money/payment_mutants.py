@@ -14,6 +14,7 @@ MIDTRANS = "tests/integration/commerce_agent/payments/providers/test_midtrans_pa
 SANDBOX = "tests/integration/commerce_agent/payments/test_sandbox_customers.py"
 METHODS = "tests/integration/commerce_agent/payments/test_payment_methods.py"
 SALE = "tests/integration/commerce_agent/agent/orders/test_sale.py"
+YES = "tests/integration/commerce_agent/agent/orders/test_yes_holds.py"
 SELLING = "tests/integration/commerce_agent/orders/test_orders.py"
 
 MONEY = (
@@ -189,6 +190,24 @@ MONEY = (
         new="if verdict is not Consent.NO or (",
         tests=(f"{SALE}::test_a_model_cannot_say_yes_for_the_customer",),
         says='assert (await order(chat_env))["status"] == "draft"',
+    ),
+    Mutant(
+        name="a-yes-covers-a-higher-total",
+        breaks="a yes places an order whose price has risen since the recap",
+        file=f"{AGENT}/domain/value_objects/orders/recap_content.py",
+        old="return is_same_order and keeps_note and costs_no_more",
+        new="return is_same_order and keeps_note",
+        tests=(f"{YES}::test_prices_are_checked_again",),
+        says="== (status, True)",
+    ),
+    Mutant(
+        name="a-late-yes-needs-no-verdict",
+        breaks="a yes to anything places the order of a recap that is hours old",
+        file=f"{AGENT}/application/agent_tools/confirmation.py",
+        old="return now - asked.at > RECAP_TTL",
+        new="return False",
+        tests=(f"{YES}::test_a_late_yes_without_a_verdict_or_after_a_day_is_asked_again",),
+        says='assert "Ringkasan" in',
     ),
     Mutant(
         name="made-up-arguments-pass",
