@@ -95,7 +95,8 @@ async def test_every_tool_that_writes_stays_inside_the_run(stack, llm):
 
     assert verdicts(await run_tests(shop)) == [("passed", "")]
     results = {each for request in llm.requests for each in request.tool_results}
-    assert not [each for each in results if '"error"' in each]
+    [refusal] = [each for each in results if '"error"' in each]
+    assert "not_agreed" in refusal  # code has tried "pakai HEMAT" as a yes
     assert await every_row(shop) == before
 
 
