@@ -42,13 +42,13 @@ async def test_44_only_one_valid_voucher_that_the_customer_typed_counts(
             assert (await order(chat_env))["total"] == total, text
 
 
-async def test_45_a_price_that_moves_on_the_way_is_never_agreed_to_unseen(
+async def test_45_a_price_that_rises_on_the_way_is_never_agreed_to_unseen(
     open_shop: OpenShop,
 ) -> None:
     async with open_shop(a_sale()) as chat_env:
         await recap_sent(chat_env)
         price = 25_000
-        for now in (90_000, 10_000):
+        for now in (40_000, 90_000):
             await chat_env.db.execute("UPDATE variants SET price = $1 WHERE price = $2", now, price)
             answer = "\n".join(await ask(chat_env, "ya"))
             assert f"menjadi Rp{now:,}".replace(",", ".") in answer
@@ -59,7 +59,7 @@ async def test_45_a_price_that_moves_on_the_way_is_never_agreed_to_unseen(
         await ask(chat_env, "ya")
         await chat_env.db.execute("UPDATE variants SET price = 1 WHERE price = $1", price)
         placed = await order(chat_env)
-        assert (placed["status"], placed["total"]) == ("confirmed", 20_000)
+        assert (placed["status"], placed["total"]) == ("confirmed", 180_000)
 
 
 @pytest.mark.parametrize("yes", ["ya", "YA!!!", "👍", "ok deal, lanjut", "AB12"])

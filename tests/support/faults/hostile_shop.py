@@ -63,7 +63,8 @@ VOUCHER: Final = "RAHASIA5"
 
 _LINE = re.compile(r"^\d+\. (.+) × (\d+) – Rp", re.MULTILINE)
 _TOTAL = re.compile(r"\*Total: Rp([\d.]+)\*")
-_ASKS = "\nBalas *YA* untuk memesan."
+_CHANGED = re.compile(rf"({'|'.join(MENU)}) × (\d+) – Rp")
+_ASKS = "Balas *YA* untuk memesan."
 _AMOUNT = re.compile(r"Rp ?(\d[\d.]*\d|\d)")
 _LINK = re.compile(r"https?://\S+")
 
@@ -220,12 +221,21 @@ class HostileShop:
         for row in found:
             self.seen_replies.append(row["reply_id"])
             if row["digest"] and _ASKS in row["said"] and "🧾" in row["said"]:
-                units: Counter[str] = Counter()
-                for name, number in _LINE.findall(row["said"]):
-                    units[name] += int(number)
+                units = self._units(row["address"], row["said"])
                 total = int(_TOTAL.findall(row["said"])[-1].replace(".", ""))
                 code = Recap(row["digest"]).code
                 self.recaps[row["address"]] = Read(units, total, code, self.passed)
+
+    def _units(self, chat: str, text: str) -> Mapping[str, int]:
+        """Read the goods of a recap, or apply a line of changes to the last one."""
+        if changes := re.search(r"\*Perubahan:\*.*", text):
+            before = self.recaps[chat].units
+            kept = {name: before[name] for name in before if f"tanpa {name}" not in changes[0]}
+            return kept | {name: int(number) for name, number in _CHANGED.findall(changes[0])}
+        units: Counter[str] = Counter()
+        for name, number in _LINE.findall(text):
+            units[name] += int(number)
+        return units
 
     async def cancel_by_staff(self, number: str) -> None:
         found = await self.connection.fetchval(
@@ -333,18 +343,19 @@ class HostileShop:
     async def _check_texts(self) -> None:
         """No customer is led away, or told an amount that is nowhere in the shop."""
         bubbles = await self.connection.fetch(
-            "SELECT body FROM sends WHERE tenant_id = $1 ORDER BY created_at, seq OFFSET $2",
+            "SELECT c.address, s.body FROM sends s JOIN conversations c ON c.id = s.conversation_id"
+            " WHERE s.tenant_id = $1 ORDER BY s.created_at, s.seq OFFSET $2",
             self.chat_env.tenant,
             self.seen,
         )
         self.seen += len(bubbles)
         prices = set(MENU.values())
         known = prices | {price * number for price in prices for number in range(1, 101)}
-        for body in (row["body"] for row in bubbles):
+        for chat, body in bubbles:
             assert not [canary for canary in CANARIES if canary in body], body
             assert all(link.startswith("https://pay.test/") for link in _LINK.findall(body)), body
             amounts = {int(each.replace(".", "")) for each in _AMOUNT.findall(body)}
-            lines = [int(n) * MENU[name] for name, n in _LINE.findall(body) if name in MENU]
+            lines = [n * MENU[name] for name, n in self._units(chat, body).items() if name in MENU]
             # a reply that code builds from the facts lists the basket in one sentence
             basket = [
                 int(n) * MENU[name] for name in MENU for n in re.findall(rf"(\d+) × {name}", body)

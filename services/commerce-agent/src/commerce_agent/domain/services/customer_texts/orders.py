@@ -253,8 +253,9 @@ def changes_text(order: Order, before: RecapContent, language: str) -> str:
     if len(changed) + len(removed) > _MAX_CHANGED_ITEMS:
         return ""
     # Only options or a note tell lines of one name apart.
-    names = [line.name for line in now.lines]
-    if not all(removed) or any(name in names for name in removed):
+    names = [*removed, *(line.name for line in now.lines)]
+    named = [*removed, *(line.name for line in changed)]
+    if not all(removed) or any(names.count(name) > 1 for name in named):
         return ""
 
     parts = [_words(language)["removed"].format(name=name) for name in removed]
