@@ -5,7 +5,7 @@ from uuid import UUID
 
 import orjson
 import pytest
-from hypothesis import given
+from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from commerce_agent.application.ports.turns.shop_agent import (
@@ -85,6 +85,8 @@ STEPS: st.SearchStrategy[JournalStep] = st.one_of(
 )
 
 
+# A busy worker can pause for a second, which says nothing about the codec.
+@settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(STEPS)
 def test_every_step_comes_back_as_it_went_in(step: JournalStep) -> None:
     stored = orjson.loads(orjson.dumps(to_json(step)))
