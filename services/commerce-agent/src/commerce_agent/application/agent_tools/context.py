@@ -97,7 +97,7 @@ class AgentContext:
     delivery: DeliveryRules = field(default_factory=DeliveryRules)
     opening_hours: BusinessHours = field(default_factory=BusinessHours)
     last_delivery: Delivery | None = None
-    """Where the customer's latest shipped order went, as read before the turn."""
+    """The delivery of the customer's latest shipped order, as read before the turn."""
     has_confirmed: bool = False
     """True if this turn has placed an order since."""
     has_image: bool = False
@@ -149,7 +149,7 @@ class ToolOutcome:
     known: TurnFacts = NO_FACTS
     """The products, orders and passages that the result shows, for the reply check."""
     kind: CallOutcome = CallOutcome.DONE
-    """What came of the call. A ``result`` made by `error_result` overrides it."""
+    """The call's outcome. A ``result`` made by `error_result` overrides it."""
     details: Mapping[str, Any] = field(default_factory=dict)
     """The JSON values that code reads later, so that it need not parse ``result``."""
     passages: tuple[PromptPassage, ...] = ()

@@ -83,7 +83,7 @@ class SaleOverview:
             passages = await best_passages(self.knowledge, context.tenant_id, context.said, topic)
             data["knowledge_that_may_apply"] = [passage.shown for passage in passages]
 
-        # as the shop's own texts: nobody asked for them, so none may become a fallback reply
+        # Not under `knowledge`: a fallback reply may quote only passages that were searched for.
         known = TurnFacts(shop=tuple(passage.full_text for passage in passages))
         result = as_result(data) if any(data.values()) else ""
         return ToolOutcome(result=result, known=known, passages=passages)

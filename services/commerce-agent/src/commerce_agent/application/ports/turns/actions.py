@@ -1,4 +1,4 @@
-"""What a tool call asks for, its action, and what came of it, its outcome."""
+"""The actions and outcomes of tool calls."""
 
 from collections.abc import Callable, Mapping
 from enum import StrEnum, auto
@@ -19,7 +19,7 @@ _OUTAGES: Final = ("tool_unavailable", "tool_failed")
 
 
 class CallOutcome(StrEnum):
-    """What came of a tool call."""
+    """The outcome of a tool call."""
 
     DONE = auto()
     NOTHING = auto()

@@ -212,7 +212,7 @@ class ToolRequest:
 
     @property
     def action(self) -> str:
-        """What the call asks for, such as ``cancel_order``."""
+        """The requested action, such as ``cancel_order``."""
         return action_of(self.name, self.args)
 
 

@@ -87,6 +87,6 @@ def _ends_with_recap(exchange: view.Exchange) -> bool:
 
 
 def _has_refusal(now: Situation) -> bool:
-    """Check that a wish of the customer has failed, or that their words were already tried."""
+    """Check for a failed tool call in this turn. Of confirmations, only `CONFIRM_CHANGED`."""
     refused = (result.request for result in view.tool_result_steps(now.steps) if result.error)
     return any(request.name != CONFIRM or request == CONFIRM_CHANGED for request in refused)

@@ -56,7 +56,7 @@ class Reading:
     unexplained: tuple[str, ...] = ()
     """The words that may name a place, and name none of these."""
     namesakes: tuple[Place, ...] = ()
-    """What else a name on its own is likely to mean: a misspelt city, a district or a village."""
+    """Other likely meanings of a lone name: a misspelt city, a district or a village."""
     local_namesakes: tuple[Place, ...] = ()
     """All smaller places of that name. One is likely if the shop is in its city."""
 
