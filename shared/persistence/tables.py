@@ -78,6 +78,7 @@ tenants = Table(
     Column("cost_rates", JSONB, nullable=False, server_default=text("'{}'")),
     Column("two_factor_required", Boolean, nullable=False, server_default=text("false")),
     Column("checking_off", Boolean, nullable=False, server_default=text("false")),
+    Column("proposals_off", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("books_since"),  # when the shop was upgraded from 0.3; see order_facts.py
     timestamp_column("net_sales_since"),  # when it was upgraded from 0.4; see return_facts.py
     timestamp_column("restore_missing_since"),
@@ -124,6 +125,9 @@ channels = Table(
     Column("needs_pairing", Boolean, nullable=False, server_default=text("false")),
     Column("restarts", Integer, nullable=False, server_default="0"),
     timestamp_column("restarted_at"),
+    Column("ai_mode", Text),
+    Column("allows_demo_model", Boolean, nullable=False, server_default=text("false")),
+    Column("awaits_private_contacts", Boolean, nullable=False, server_default=text("false")),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),

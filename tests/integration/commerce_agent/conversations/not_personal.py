@@ -9,7 +9,7 @@ COLUMNS = {
     "broadcast_recipients": "skip_reason",
     "conversation_labels": "actor removed_by",
     "conversations": "attention state trouble team",
-    "customers": "language written_language marketing_consent_source",
+    "customers": "ai_mode language written_language marketing_consent_source",
     "dead_letters": "queue kind key ordering_key code",
     "domain_events": "name conversation_key order_key caller_name",
     "expenses": "source category currency method account actor",
@@ -66,7 +66,8 @@ COLUMNS = {
     "broadcasts": "name text poster template_values audience status pause_reason wait_reason"
     " created_by",
     "bank_feeds": "provider token_ciphertext webhook_secret_ciphertext accounts problem",
-    "channels": "problem_detail name session base_url api_key_ciphertext webhook_secret_ciphertext"
+    "channels": "ai_mode"
+    " problem_detail name session base_url api_key_ciphertext webhook_secret_ciphertext"
     " previous_webhook_secret_ciphertext state phone gap_repair business_account_id"
     " verify_token_ciphertext problem",
     "embeddings": "corpus model digest",

@@ -58,6 +58,7 @@ from commerce_agent.domain.repositories.payment_repository import (
 )
 from commerce_agent.domain.repositories.price_list_repository import PriceListRepository
 from commerce_agent.domain.repositories.product_repository import ProductRepository
+from commerce_agent.domain.repositories.proposal_repository import ProposalRepository
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
 from commerce_agent.domain.repositories.return_repository import ReturnRepository
 from commerce_agent.domain.repositories.shipment_repository import ShipmentRepository
@@ -95,6 +96,7 @@ class UnitOfWork(Protocol):
     price_lists: PriceListRepository
     vouchers: VoucherRepository
     payments: PaymentRepository
+    proposals: ProposalRepository
     expenses: ExpenseRepository
     money_accounts: MoneyAccountRepository
     bank_lines: BankLineStore

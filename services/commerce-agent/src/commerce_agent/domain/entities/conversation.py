@@ -113,6 +113,8 @@ class Conversation(Aggregate):
     """Since when an order that the customer has agreed to waits for one more answer of theirs."""
     reviewed_at: datetime | None = None
     """The ``last_message_at`` at which it was last checked for a lost sale."""
+    reading_due_at: datetime | None = None
+    """When the agent reads its new messages. Until it has, the chat's proposals are outdated."""
 
     def record_inbound(self, *, sent_at: datetime, now: datetime) -> int:
         """Register a customer message that needs a reply and return its sequence number."""

@@ -11,6 +11,7 @@ from commerce_agent.domain.events.customer_events import (
     CustomerOptedOut,
     CustomerUpdated,
 )
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.contact import (
     ConsentSource,
     MarketingConsent,
@@ -113,6 +114,8 @@ class Customer(Aggregate):
     marketing_consent: MarketingConsent | None = None
     marketing_withdrawn_at: datetime | None = None
     """When the customer last refused marketing. Consent from before that time does not count."""
+    ai_mode: AiMode | None = None
+    """Overrides the mode of every number."""
 
     @property
     def is_erased(self) -> bool:

@@ -184,6 +184,7 @@ class Tenant(Aggregate):
     ai_paused_at: datetime | None = None
     """Set while the AI is paused for the whole shop."""
     ai_paused_by: str | None = None
+    proposals_off: bool = False
     agent_rights: frozenset[Right] = frozenset()
     """What members with the role ``agent`` may do beyond their daily work."""
     delivery: DeliveryRules = field(default_factory=DeliveryRules)

@@ -56,6 +56,7 @@ from commerce_agent.domain.repositories.payment_repository import (
 )
 from commerce_agent.domain.repositories.price_list_repository import PriceListRepository
 from commerce_agent.domain.repositories.product_repository import ProductRepository
+from commerce_agent.domain.repositories.proposal_repository import ProposalRepository
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
 from commerce_agent.domain.repositories.return_repository import ReturnRepository
 from commerce_agent.domain.repositories.shipment_repository import ShipmentRepository
@@ -136,6 +137,7 @@ from commerce_agent.infrastructure.persistence.payments.repository import (
     SqlPaymentRepository,
 )
 from commerce_agent.infrastructure.persistence.price_lists import SqlPriceListRepository
+from commerce_agent.infrastructure.persistence.proposals.repository import SqlProposalRepository
 from commerce_agent.infrastructure.persistence.returns.repository import SqlReturnRepository
 from commerce_agent.infrastructure.persistence.shipments import SqlShipmentRepository
 from commerce_agent.infrastructure.persistence.tenants.members import SqlMemberRepository
@@ -206,6 +208,7 @@ class SqlUnitOfWork:
     shipments: LazyStore[ShipmentRepository] = tenant_store(SqlShipmentRepository)
     broadcasts: LazyStore[BroadcastRepository] = tenant_store(SqlBroadcastRepository)
     returns: LazyStore[ReturnRepository] = tenant_store(SqlReturnRepository)
+    proposals: LazyStore[ProposalRepository] = tenant_store(SqlProposalRepository)
     expenses: LazyStore[ExpenseRepository] = tenant_store(SqlExpenseRepository)
     money_accounts: LazyStore[MoneyAccountRepository] = tenant_store(SqlMoneyAccountRepository)
     bank_lines: LazyStore[BankLineStore] = tenant_store(SqlBankLineStore)

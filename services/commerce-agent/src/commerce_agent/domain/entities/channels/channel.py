@@ -14,6 +14,7 @@ from commerce_agent.domain.events.tenant_events import (
     ChannelStateChanged,
     ChannelUpdated,
 )
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.text import line
 from shared.channels.capabilities import Capabilities, capabilities_of
@@ -116,6 +117,12 @@ class Channel(Aggregate):
     restarts: int = 0
     """The restarts that followed each other closely, the last of them at ``restarted_at``."""
     restarted_at: datetime | None = None
+    ai_mode: AiMode | None = None
+    """``None`` until the owner chooses. The AI then answers everyone."""
+    allows_demo_model: bool = False
+    """True if the offline model may answer although a mode is chosen."""
+    awaits_private_contacts: bool = False
+    """True until the owner has ticked her private contacts. No model reads the number till then."""
 
     @classmethod
     def create(

@@ -14,6 +14,7 @@ from commerce_agent.domain.entities.channels.channel import (
     ChannelNotFound,
     ChannelState,
 )
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
@@ -88,6 +89,7 @@ def _to_row(channel: Channel) -> Row:
         but=("next_send_at", "history_watermark", "restored_at", "gap_repair", "created_at"),
         kind=channel.kind.value,
         state=channel.state.value,
+        ai_mode=channel.ai_mode and channel.ai_mode.value,
     )
 
 
@@ -102,6 +104,7 @@ def _to_channel(row: Mapping[Any, Any]) -> Channel:
         api_key_ciphertext=None if api_key is None else bytes(api_key),
         webhook_secret_ciphertext=bytes(row["webhook_secret_ciphertext"]),
         previous_webhook_secret_ciphertext=None if previous is None else bytes(previous),
+        ai_mode=row["ai_mode"] and AiMode(row["ai_mode"]),
         state=ChannelState(row["state"]),
         verify_token_ciphertext=None if verify_token is None else bytes(verify_token),
     )

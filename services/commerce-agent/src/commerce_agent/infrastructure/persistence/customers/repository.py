@@ -9,6 +9,7 @@ from sqlalchemy.dialects.postgresql import aggregate_order_by
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.contact import ConsentSource, MarketingConsent
 from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.ids import CustomerId
@@ -60,10 +61,10 @@ _INSERT = Prepared(
     """
     INSERT INTO customers (tenant_id, id, version, name, phone, address, language, note, opted_out,
                            blocked, marketing_consent_source, marketing_consent_at,
-                           marketing_withdrawn_at, written_language)
+                           marketing_withdrawn_at, written_language, ai_mode)
     VALUES (:tenant, :id, :version, :name, :phone, :address, :language, :note, :opted_out, :blocked,
             :marketing_consent_source, :marketing_consent_at, :marketing_withdrawn_at,
-            :written_language)
+            :written_language, :ai_mode)
     """
 )
 _CLAIM_ADDRESS = Prepared(
@@ -172,6 +173,7 @@ class SqlCustomerRepository(TenantStore):
             self._tenant_id,
             customer.id,
             conversations=chats,
+            ai_mode=customer.ai_mode and customer.ai_mode.value,
             addresses=customer.addresses,
         )
 
@@ -245,6 +247,7 @@ def _to_customer(row: Mapping[Any, Any]) -> Customer:
         row,
         language=None if row["language"] is None else Language(row["language"]),
         written_language=row["written_language"] and Language(row["written_language"]),
+        ai_mode=row["ai_mode"] and AiMode(row["ai_mode"]),
         addresses=tuple(row["addresses"]),
         marketing_consent=to_marketing_consent(row),
     )

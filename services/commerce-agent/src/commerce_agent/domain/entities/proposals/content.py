@@ -1,0 +1,91 @@
+"""What a proposal holds: an order, a payment or a reply, as the chat gives it."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+from typing import ClassVar, TypeAlias
+
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
+from commerce_agent.domain.value_objects.delivery import Delivery
+from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, DealTerms
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
+from shared.kernel.money import Money
+
+
+class ProposalKind(StrEnum):
+    ORDER = "order"
+    PAYMENT = "payment"
+    REPLY = "reply"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedLine:
+    """A variant or, without ids, an item that the catalogue lacks."""
+
+    name: str
+    quantity: int
+    product_id: ProductId | None = None
+    variant_id: VariantId | None = None
+    options: tuple[OptionRequest, ...] = ()
+    note: str = ""
+    agreed_price: Money | None = None
+    """The price of one unit with its options, if staff named one."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedOrder:
+    """A sale that staff agreed. The order that is made from it gets the proposal's id."""
+
+    kind: ClassVar = ProposalKind.ORDER
+
+    lines: tuple[ProposedLine, ...]
+    delivery: Delivery
+    agreed_at: datetime
+    """The time of the message that settled the sale."""
+    deal: DealTerms = NO_DEAL
+    """The shipping fee, and a discount on top of the lines' agreed prices."""
+    stated_total: Money | None = None
+    """The total that the shop named. It sets no price."""
+    voucher_code: str | None = None
+    payment_method: PaymentMethod | None = None
+    deposit: Money | None = None
+    on_credit: bool = False
+    """True if the customer may get the goods before paying."""
+    pay_by: datetime | None = None
+    is_handed_over: bool = False
+    note: str = ""
+    replaces: OrderId | None = None
+    """The recorded, unpaid order that this one changes."""
+    basket_id: OrderId | None = None
+    """The basket whose recap the customer agreed to. Its voucher and prices carry over."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedPayment:
+    """Money that staff said they have received."""
+
+    kind: ClassVar = ProposalKind.PAYMENT
+
+    order_id: OrderId
+    """A recorded order, or the id of a proposed one."""
+    amount: Money | None
+    """``None`` for all that the order lacks."""
+    method: ManualMethod | None
+    """``None`` if the chat does not say, so that staff are asked."""
+    paid_at: datetime
+    """The time of the message in which staff acknowledged it."""
+    paid_before: Money
+    """What was recorded for the order when the chat was read."""
+
+
+@dataclass(frozen=True, slots=True)
+class ProposedReply:
+    """A text that has passed the reply check."""
+
+    kind: ClassVar = ProposalKind.REPLY
+
+    text: str
+
+
+ProposalContent: TypeAlias = ProposedOrder | ProposedPayment | ProposedReply

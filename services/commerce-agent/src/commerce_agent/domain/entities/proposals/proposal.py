@@ -1,0 +1,71 @@
+"""Proposal entity: something that the agent has read in a chat, for staff to accept."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+from uuid import UUID
+
+from commerce_agent.domain.entities.proposals.content import ProposalContent
+from commerce_agent.domain.value_objects.ids import ProposalId
+from shared.kernel.errors import Conflict, NotFound
+from shared.kernel.events import Aggregate
+from shared.kernel.ids import ConversationId, TenantId
+
+
+class ProposalNotFound(NotFound):
+    code = "proposal_not_found"
+    message = "There is no such proposal."
+
+
+class ProposalOutdated(Conflict):
+    code = "proposal_outdated"
+    message = "The chat has gone on since this proposal. Check the new one."
+
+
+class ProposalDecided(Conflict):
+    code = "proposal_decided"
+    message = "This proposal has been dealt with already."
+
+
+class ProposalStatus(StrEnum):
+    OPEN = "open"
+    ACCEPTED = "accepted"
+    """Staff took it unchanged."""
+    EDITED = "edited"
+    DISMISSED = "dismissed"
+    RECORDED_ELSEWHERE = "recorded_elsewhere"
+    """The order or the money reached the books in another way."""
+    WITHDRAWN = "withdrawn"
+    """A later reading of the chat replaced or dropped it."""
+
+
+@dataclass(eq=False, kw_only=True)
+class Proposal(Aggregate):
+    """An order, a payment or a reply. Change it only under its conversation's lock.
+
+    Its content never changes, so its id identifies what staff saw.
+    """
+
+    id: ProposalId
+    tenant_id: TenantId
+    conversation_id: ConversationId
+    content: ProposalContent
+    quoted_ids: tuple[UUID, ...]
+    """The messages and sends that it rests on, oldest first."""
+    created_at: datetime
+    status: ProposalStatus = ProposalStatus.OPEN
+    decided_at: datetime | None = None
+    version: int = 1
+
+    @property
+    def is_open(self) -> bool:
+        return self.status is ProposalStatus.OPEN
+
+    def close(self, status: ProposalStatus, *, at: datetime) -> None:
+        """End an open proposal. Raises `ProposalOutdated`, `ProposalDecided`."""
+        if self.status is ProposalStatus.WITHDRAWN:
+            raise ProposalOutdated
+        if not self.is_open:
+            raise ProposalDecided
+        self.status = status
+        self.decided_at = at

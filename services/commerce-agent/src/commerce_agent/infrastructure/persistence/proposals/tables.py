@@ -1,0 +1,27 @@
+"""The table of proposals."""
+
+from sqlalchemy import Column, Index, Integer, PrimaryKeyConstraint, Table, Text, Uuid, text
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB
+
+from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+
+IS_OPEN = text("status = 'open'")
+
+proposals = Table(
+    "proposals",
+    metadata,
+    tenant_id(),
+    Column("id", Uuid, nullable=False),
+    Column("conversation_id", Uuid, nullable=False),
+    Column("kind", Text, nullable=False),
+    Column("status", Text, nullable=False),
+    Column("content", JSONB, nullable=False),
+    Column("quoted_ids", ARRAY(Uuid), nullable=False),
+    Column("version", Integer, nullable=False, server_default="1"),
+    timestamp_column("created_at", now=True),
+    timestamp_column("decided_at"),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
+    Index("ix_proposals_conversation", "conversation_id", "created_at"),
+    Index("ix_proposals_open", "tenant_id", "created_at", postgresql_where=IS_OPEN),
+)
