@@ -173,7 +173,6 @@ class SqlCustomerRepository(TenantStore):
             self._tenant_id,
             customer.id,
             conversations=chats,
-            ai_mode=customer.ai_mode and customer.ai_mode.value,
             addresses=customer.addresses,
         )
 
@@ -234,6 +233,7 @@ def _to_row(customer: Customer) -> Row:
         customers,
         but=("total_orders", "total_spent", "former_addresses", "moved_at", "created_at"),
         language=None if customer.language is None else customer.language.value,
+        ai_mode=customer.ai_mode and customer.ai_mode.value,
         written_language=customer.written_language and customer.written_language.value,
         addresses=customer.addresses,
         marketing_consent_source=consent and consent.source.value,
