@@ -16,6 +16,8 @@ THROUGH_API: Final = "through_api"
 """Content key that marks an outgoing message as sent by a program, not from the phone."""
 ORIGINAL_BODY: Final = "original_body"
 """Content key that holds the first text of a message that an edit has overwritten."""
+EARLIER: Final = "earlier"
+"""Content key that marks a message from before its number was linked. It is only context."""
 AUTOMATIC: Final = "automatic"
 """Key in the content of an automatic reply of WhatsApp Business; its value is an `AutoReply`."""
 
