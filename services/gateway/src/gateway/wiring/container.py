@@ -77,6 +77,7 @@ from commerce_agent.application.services.payments.payment_service import Payment
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.price_lists import PriceListService
+from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
@@ -187,6 +188,7 @@ class HelpdeskServices:
     follow_ups: FollowUpServices
     chat_templates: ChatTemplates
     ai_tests: AiTestService
+    proposals: ProposalService
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

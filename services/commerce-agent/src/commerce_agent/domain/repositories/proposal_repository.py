@@ -16,6 +16,10 @@ class ProposalRepository(Protocol):
         """Return a proposal. Raises `ProposalNotFound`."""
         ...
 
+    async def conversation_of(self, wanted: ProposalId) -> ConversationId:
+        """Return the chat to lock before a proposal is loaded. Raises `ProposalNotFound`."""
+        ...
+
     async def of_conversation(
         self, conversation_id: ConversationId, *, closed_since: datetime | None = None
     ) -> Sequence[Proposal]:

@@ -3,13 +3,19 @@
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
+from typing import Self
 from uuid import UUID
 
 from commerce_agent.domain.entities.proposals.content import ProposalContent
+from commerce_agent.domain.events.proposal_events import (
+    ProposalClosed,
+    ProposalCreated,
+    ProposalEvent,
+)
 from commerce_agent.domain.value_objects.ids import ProposalId
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import Aggregate
-from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.ids import ConversationId, TenantId, new_id
 
 
 class ProposalNotFound(NotFound):
@@ -57,15 +63,53 @@ class Proposal(Aggregate):
     decided_at: datetime | None = None
     version: int = 1
 
+    @classmethod
+    def create(
+        cls,
+        *,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        content: ProposalContent,
+        quoted_ids: tuple[UUID, ...],
+        at: datetime,
+        proposal_id: ProposalId | None = None,
+    ) -> Self:
+        """Make an open proposal. Its event updates the console and plans the evening's alert."""
+        proposal = cls(
+            id=proposal_id or ProposalId(new_id()),
+            tenant_id=tenant_id,
+            conversation_id=conversation_id,
+            content=content,
+            quoted_ids=quoted_ids,
+            created_at=at,
+        )
+        proposal._announce(ProposalCreated, at)
+        return proposal
+
     @property
     def is_open(self) -> bool:
         return self.status is ProposalStatus.OPEN
 
-    def close(self, status: ProposalStatus, *, at: datetime) -> None:
-        """End an open proposal. Raises `ProposalOutdated`, `ProposalDecided`."""
+    def require_open(self) -> None:
+        """Raises `ProposalOutdated`, `ProposalDecided`."""
         if self.status is ProposalStatus.WITHDRAWN:
             raise ProposalOutdated
         if not self.is_open:
             raise ProposalDecided
+
+    def close(self, status: ProposalStatus, *, at: datetime) -> None:
+        """End an open proposal. Raises as `require_open` does."""
+        self.require_open()
         self.status = status
         self.decided_at = at
+        self._announce(ProposalClosed, at)
+
+    def _announce(self, event: type[ProposalEvent], at: datetime) -> None:
+        self._record(
+            event(
+                tenant_id=self.tenant_id,
+                occurred_at=at,
+                proposal_id=self.id,
+                conversation_id=self.conversation_id,
+            )
+        )

@@ -6,7 +6,7 @@ from functools import cache
 from typing import get_args
 
 from pydantic import TypeAdapter
-from sqlalchemy import RowMapping
+from sqlalchemy import RowMapping, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.proposals.content import ProposalContent
@@ -15,6 +15,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalNotFound,
     ProposalStatus,
 )
+from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -30,6 +31,13 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         super().__init__(connection, tenant_id, _MAPPING)
+
+    async def conversation_of(self, wanted: ProposalId) -> ConversationId:
+        query = select(proposals.c.conversation_id).filter_by(tenant_id=self._tenant_id, id=wanted)
+        found = await self._connection.scalar(query)
+        if found is None:
+            raise ProposalNotFound
+        return ConversationId(found)
 
     async def of_conversation(
         self, conversation_id: ConversationId, *, closed_since: datetime | None = None
