@@ -8,6 +8,7 @@ _GRAPH = ", ".join(
 )
 _OWNERS = (
     "('conversation.taken_over', 'conversation.paused', 'conversation.returned',"
+    " 'conversation.assisted',"
     " 'conversation.handed_over')"
 )
 # A merged conversation inherits rows whose events and epochs belong to the other conversation.
@@ -120,6 +121,7 @@ RULES = (
                        tenant_id, body->>'conversation_id' AS conversation,
                        (body->>'owner_epoch')::bigint AS epoch,
                        CASE name WHEN 'conversation.returned' THEN 'ai'
+                                 WHEN 'conversation.assisted' THEN 'paused'
                                  WHEN 'conversation.paused' THEN 'paused' ELSE 'person' END AS owner
                 FROM domain_events WHERE tenant_id = ANY(:tenants) AND name IN {_OWNERS}
                 ORDER BY tenant_id, body->>'conversation_id', (body->>'owner_epoch')::bigint DESC

@@ -71,6 +71,7 @@ RULES = (
                     WHEN name IN ('send.sent', 'send.failed', 'send.cancelled')
                         THEN body->>'send_id'
                     WHEN name IN ('conversation.taken_over', 'conversation.paused',
+                                  'conversation.assisted',
                                   'conversation.returned', 'conversation.handed_over')
                         THEN (body->>'conversation_id') || ' ' || (body->>'owner_epoch')
                     END AS identity
@@ -82,6 +83,7 @@ RULES = (
             GROUP BY tenant_id, identity,
                      CASE WHEN name IN ('send.sent', 'send.failed', 'send.cancelled') THEN 'ended'
                           WHEN name IN ('conversation.taken_over', 'conversation.paused',
+                                        'conversation.assisted',
                                         'conversation.returned', 'conversation.handed_over')
                           THEN 'owner' ELSE name END
             HAVING count(*) > 1 AND count(*) > 1 + coalesce((

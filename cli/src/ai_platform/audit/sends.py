@@ -66,6 +66,7 @@ RULES = (
             FROM sends s
             JOIN domain_events d ON d.tenant_id = s.tenant_id
                  AND d.name IN ('conversation.taken_over', 'conversation.paused',
+                                'conversation.assisted',
                                 'conversation.handed_over', 'conversation.returned')
                  AND d.body->>'conversation_id' = s.conversation_id::text
                  AND (d.body->>'owner_epoch')::bigint > s.owner_epoch

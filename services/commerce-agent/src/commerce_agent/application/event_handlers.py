@@ -11,6 +11,7 @@ from typing import Any, Final, Generic, TypeVar
 
 from commerce_agent.application import tasks
 from commerce_agent.application.services import expenses
+from commerce_agent.application.services.conversations.ai_modes import follow_shop_settings
 from commerce_agent.application.services.conversations.order_follow_up import update_chat_states
 from commerce_agent.application.services.conversations.participants import release_assignments
 from commerce_agent.application.services.customers.customer_service import recount_orders
@@ -47,7 +48,7 @@ from commerce_agent.domain.events.payment_events import (
     PaymentRefundReversed,
     PaymentReversed,
 )
-from commerce_agent.domain.events.tenant_events import MemberChanged
+from commerce_agent.domain.events.tenant_events import MemberChanged, TenantUpdated
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Task
 
@@ -126,6 +127,9 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     }),
     "deals": Enqueue({
         OrderDealProposed | OrderDealDecided: tasks.deal_follow_up,
+    }),
+    "AI modes": ForEach({
+        TenantUpdated: follow_shop_settings,
     }),
     "conversation states": Batch({
         OrderConfirmed | OrderPaid | OrderShipped | OrderDelivered | OrderCancelled | OrderExpired

@@ -32,6 +32,7 @@ from commerce_agent.application.services.broadcasts.broadcast_service import Bro
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.channels.cloud_numbers import CloudSetup
+from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
@@ -270,6 +271,7 @@ class ConversationServices:
     ticket_boards: TicketBoardService
     notices: NotificationTemplateService
     ai_pause: AiPauseService
+    ai_modes: AiModeService
     whatsapp_templates: WhatsAppTemplateService
 
 

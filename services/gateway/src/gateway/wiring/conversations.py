@@ -9,6 +9,7 @@ from commerce_agent.application.ports.conversations.participants import ChangeNo
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
@@ -95,6 +96,7 @@ def build_conversations(resources: Resources) -> ConversationServices:
         ticket_boards=TicketBoardService(uow),
         notices=NotificationTemplateService(uow),
         ai_pause=AiPauseService(uow, announcements),
+        ai_modes=AiModeService(uow, announcements),
         whatsapp_templates=WhatsAppTemplateService(uow, MetaTemplateCatalog(graph)),
     )
 

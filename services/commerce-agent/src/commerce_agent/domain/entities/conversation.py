@@ -9,6 +9,7 @@ from commerce_agent.domain.events.conversation_events import (
     AnswerDelayed,
     AttentionNeeded,
     ConversationAssigned,
+    ConversationAssisted,
     ConversationHandedOver,
     ConversationMoved,
     ConversationPaused,
@@ -36,6 +37,8 @@ SHOP_PAUSE: Final = "the AI was paused for the whole shop"
 """The ``owner_reason`` of a conversation that returns to the AI when the shop resumes it."""
 MODEL_OUTAGE: Final = "the AI's model cannot answer"
 """The ``owner_reason`` of a conversation that returns to the AI when its model works again."""
+ASSISTED: Final = "the AI only assists"
+"""The ``owner_reason`` of a conversation that returns to the AI when its mode allows that."""
 _TYPED_ON_PHONE: Final = "typed on the phone"
 HANDED_OVER: Final = "handed over: "
 _OWNER_PRECEDENCE = {Owner.AI: 0, Owner.PAUSED: 1, Owner.PERSON: 2}
@@ -49,6 +52,11 @@ class ConversationNotFound(NotFound):
 class NotOwnedByPerson(Conflict):
     code = "already_with_ai"
     message = "The AI already owns this conversation."
+
+
+class ChatIsAssisted(Conflict):
+    code = "chat_is_assisted"
+    message = "The AI only assists in this chat. Change the AI mode of the number or the contact."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,6 +84,8 @@ class Conversation(Aggregate):
     owner_epoch: int = 1
     """Incremented on each owner change. A reply drafted under an older epoch is never sent."""
     owner_reason: str | None = None
+    is_assisted: bool = False
+    """True if its mode left it to staff at the last check. The AI is then never its owner."""
     lease_epoch: int = 0
     """Fencing token, incremented when a worker takes the lease. Older holders cannot write."""
     inbound_seq: int = 0
@@ -219,13 +229,40 @@ class Conversation(Aggregate):
         """Whether only the pause of the whole shop keeps the AI from answering."""
         return self.owner is Owner.PAUSED and self.owner_reason == SHOP_PAUSE
 
+    @property
+    def waits_for_mode(self) -> bool:
+        """Whether its mode paused the AI, and no member has taken it over."""
+        return self.owner_reason == ASSISTED
+
+    def assist(self, *, at: datetime, until: datetime | None) -> None:
+        """Leave the chat to staff because of its mode. A member who holds it keeps it."""
+        self.is_assisted = True
+        if self.owner is Owner.AI or self.owner_reason in (SHOP_PAUSE, MODEL_OUTAGE):
+            self._pause_for_mode(at)
+        if self.waits_for_mode:
+            self.ai_returns_at = until
+
+    def end_assisting(self) -> None:
+        """Allow a return to the AI."""
+        self.is_assisted = False
+
+    def _pause_for_mode(self, at: datetime) -> None:
+        if self.waits_for_mode:
+            return
+        self._set_owner(Owner.PAUSED, ASSISTED, at)
+        self.ai_returns_at = None
+        self.end_incident()
+        self._record(ConversationAssisted(**self._event_fields(at), owner_epoch=self.owner_epoch))
+
     def pause(self, *, at: datetime, whole_shop: bool = False) -> None:
         """Pause the AI because staff typed on the phone, or because the whole shop paused it.
 
         The owner changes only if it is the AI. Once staff have typed, resuming the shop's AI does
         not take the conversation from them, and neither does the end of a model's outage.
         """
-        if self.owner_reason in (SHOP_PAUSE, MODEL_OUTAGE) and not whole_shop:
+        if self.is_assisted and self.waits_for_mode:
+            return
+        if self.owner_reason in (SHOP_PAUSE, MODEL_OUTAGE, ASSISTED) and not whole_shop:
             self.owner_reason = _TYPED_ON_PHONE
         if self.owner_reason != MODEL_OUTAGE:
             self.trouble = None
@@ -265,13 +302,16 @@ class Conversation(Aggregate):
     def return_to_ai(self, *, actor: str, at: datetime, note: str = "") -> None:
         """Return the conversation to the AI, resetting its failure state and wait time.
 
-        ``note`` tells the AI what happened in the meantime.
+        ``note`` tells the AI what happened in the meantime. An assisted chat stays paused.
 
         Raises:
             NotOwnedByPerson: the AI has it already.
         """
         if self.owner is Owner.AI:
             raise NotOwnedByPerson
+        if self.is_assisted:
+            self._pause_for_mode(at)
+            return
         self._set_owner(Owner.AI, None, at)
         self.ai_returns_at = None
         self.failed_turns = 0
@@ -448,6 +488,7 @@ class Conversation(Aggregate):
         stronger = max(self, gone, key=lambda chat: _OWNER_PRECEDENCE[chat.owner])
         self.owner = stronger.owner
         self.owner_reason = stronger.owner_reason
+        self.is_assisted = self.is_assisted or gone.is_assisted
         self.owner_since = stronger.owner_since
         self.ai_returns_at = stronger.ai_returns_at
         self.owner_epoch = owner_epoch

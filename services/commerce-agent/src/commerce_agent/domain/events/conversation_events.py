@@ -87,6 +87,15 @@ class ConversationPaused(ConversationEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class ConversationAssisted(ConversationEvent):
+    """The AI was paused because the mode of the number or contact leaves the chat to staff."""
+
+    name: ClassVar[str] = "conversation.assisted"
+
+    owner_epoch: int
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationReturned(ConversationEvent):
     """The conversation was returned to the AI."""
 

@@ -84,6 +84,14 @@ class ConversationRepository(Protocol):
         """List the conversations in which the AI is about to reply or its reply is still queued."""
         ...
 
+    async def ids_following_mode(self, channel_id: ChannelId) -> list[ConversationId]:
+        """Return a number's assisted and recent chats. The others follow at their next message."""
+        ...
+
+    async def ids_waiting_for_mode(self) -> list[ConversationId]:
+        """Return the conversations that their mode has paused."""
+        ...
+
     async def ids_waiting_for_shop_resume(self) -> list[ConversationId]:
         """List the conversations that the shop's pause took from the AI, longest wait first."""
         ...

@@ -1,8 +1,16 @@
 """The rules by which the modes of a number and a contact apply to their chat."""
 
+from datetime import datetime, timedelta
+from typing import Final
+
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.value_objects.ai_mode import AiMode
+
+STAFF_ACTIVE_FOR: Final = timedelta(minutes=15)
+"""For this long after staff wrote in an assisted chat, the AI does not start to answer it."""
 
 
 def chat_mode(channel: Channel, customer: Customer) -> AiMode | None:
@@ -13,3 +21,27 @@ def chat_mode(channel: Channel, customer: Customer) -> AiMode | None:
 def may_model_read(channel: Channel, customer: Customer) -> bool:
     """Check whether the chat's messages and files may reach a model."""
     return customer.ai_mode is not AiMode.PRIVATE and not channel.awaits_private_contacts
+
+
+def has_mode(channel: Channel, customer: Customer) -> bool:
+    """Check whether any choice of the owner may keep the AI from answering a chat."""
+    return chat_mode(channel, customer) is not None or channel.awaits_private_contacts
+
+
+def may_demo_model_answer(channel: Channel) -> bool:
+    """Check whether the offline model may answer. A simulated number reaches no real person."""
+    return channel.ai_mode is None or channel.allows_demo_model or channel.capabilities.simulated
+
+
+def ai_answers_from(
+    channel: Channel, customer: Customer, tenant: Tenant, *, has_demo_model: bool, at: datetime
+) -> datetime | None:
+    """Return ``at`` if the AI answers a chat now, else the time at which it starts, if it does."""
+    mode = chat_mode(channel, customer)
+    if mode is AiMode.ASSIST or not may_model_read(channel, customer):
+        return None
+    if has_demo_model and not may_demo_model_answer(channel):
+        return None
+    if mode is AiMode.AFTER_HOURS:
+        return opening_hours(tenant.business_hours, tenant.profile.hours).next_closing(at)
+    return at

@@ -119,6 +119,7 @@ conversations = Table(
     Column("owner", Text, nullable=False, server_default="ai"),
     Column("owner_epoch", BigInteger, nullable=False, server_default="1"),
     Column("owner_reason", Text),
+    Column("is_assisted", Boolean, nullable=False, server_default=text("false")),
     Column("lease_owner", UUID),
     timestamp_column("lease_until"),
     Column("lease_epoch", BigInteger, nullable=False, server_default="0"),

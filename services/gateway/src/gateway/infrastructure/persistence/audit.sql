@@ -261,15 +261,16 @@ EXECUTE FUNCTION audit_row('product_options', 'name', 'option_groups', '*');
 
 CREATE TRIGGER audit_channel
 AFTER INSERT OR DELETE OR UPDATE OF name, kind, session, base_url, phone, active, is_test,
-    business_account_id, api_key_ciphertext, webhook_secret_ciphertext, verify_token_ciphertext
+    business_account_id, api_key_ciphertext, webhook_secret_ciphertext, verify_token_ciphertext,
+    ai_mode, allows_demo_model
 ON channels
 FOR EACH ROW EXECUTE FUNCTION audit_row(
     'channel', 'name',
-    'name kind session base_url phone active is_test business_account_id',
+    'name kind session base_url phone active is_test business_account_id ai_mode allows_demo_model',
     'tenant_id id version created_at state next_send_at history_watermark gap_repair'
     ' restored_at webhook_verified_at problem previous_webhook_secret_ciphertext problem_detail'
     ' problem_until only_templates_fail state_as_of messaging_limit'
-    ' unable_to_send_since needs_pairing restarts restarted_at');
+    ' unable_to_send_since needs_pairing restarts restarted_at awaits_private_contacts');
 
 -- Record an event of a member's account. Arguments: the action, and the column with the member's
 -- id.

@@ -159,6 +159,8 @@ class TurnSnapshot:
     inbox_is_behind: bool = False
     """The shop has accepted events that are not stored yet."""
     background: Background = field(default_factory=Background)
+    has_mode: bool = False
+    """The owner has made a choice for the number or the contact."""
     has_stale_state: bool = False
     """The conversation's state is not the one that follows from the basket and the orders."""
 
@@ -170,6 +172,10 @@ class TurnSnapshotReader(Protocol):
         self, conversation: Conversation, *, known_stamp: str | None, history: int
     ) -> TurnSnapshot:
         """Read a snapshot with up to ``history`` past messages. Raises `ConversationNotFound`."""
+        ...
+
+    async def is_demo_model(self, llm_config_name: str) -> bool:
+        """Check whether this model configuration is the offline model."""
         ...
 
     async def accepts_audio(self, llm_config_name: str) -> bool:

@@ -25,7 +25,7 @@ from commerce_agent.application.services.notifications.send import (
 )
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete, expand
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.conversation import ChatIsAssisted, Conversation, HandOver
 from commerce_agent.domain.entities.ticket import TicketLinks
 from commerce_agent.domain.events.conversation_events import StaffReplied
 from commerce_agent.domain.services.text.message_text import is_edit
@@ -80,11 +80,14 @@ class ConversationService:
         Raises:
             ConversationNotFound: there is no such conversation.
             NotOwnedByPerson: the AI has it already.
+            ChatIsAssisted: its mode leaves it to staff.
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
             at = await uow.now()
             await return_conversation(uow, conversation, actor=actor, at=at)
+            if conversation.is_assisted:
+                raise ChatIsAssisted
             conversation.attend(at=at)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)

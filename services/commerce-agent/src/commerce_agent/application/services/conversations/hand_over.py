@@ -5,12 +5,15 @@ from typing import Final
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
+from commerce_agent.application.ports.turns.store import TurnOutcome
+from commerce_agent.application.services.conversations.assisted_chats import apply_mode
 from commerce_agent.application.services.notifications.orders import announce_placed, send_notice
 from commerce_agent.application.tasks import deal_task, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.ticket import PLATFORM
+from commerce_agent.domain.services.ai_modes import STAFF_ACTIVE_FOR
 from commerce_agent.domain.services.customer_texts.system import (
     away_line,
     hand_over_line,
@@ -18,6 +21,7 @@ from commerce_agent.domain.services.customer_texts.system import (
 )
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.services.quiet_hours import AWAKE_FOR, after_quiet_hours
+from commerce_agent.domain.services.turn_rules import MAX_MESSAGE_AGE
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.kernel.ids import new_id
 
@@ -31,14 +35,21 @@ async def return_conversation(
     """Return a conversation to the AI, with a note on the period that staff handled.
 
     Pending messages get a turn, and a basket that staff have priced gets its recap. If no person
-    caused the return, old messages wait until quiet hours end.
+    caused the return, old messages wait until quiet hours end. An assisted chat stays paused.
 
     Raises:
         NotOwnedByPerson: the AI has it already.
     """
     tenant = await uow.tenants.get(conversation.tenant_id)
     note = _return_note(conversation, actor=actor, at=at, zone=ZoneInfo(tenant.timezone))
+    was_assisted = conversation.is_assisted or conversation.waits_for_mode
+    answers_from = await apply_mode(uow, conversation, at=at)
     conversation.return_to_ai(actor=actor, at=at, note=note)
+    if conversation.is_assisted:
+        conversation.schedule_return_to_ai(answers_from)
+        return
+    if was_assisted:
+        await _leave_old_messages(uow, conversation, tenant, at)
     if await uow.messages.first_waiting_since(conversation.id) is not None:
         morning = await _morning_for(uow, conversation, tenant, at) if actor == PLATFORM else None
         if morning is not None:
@@ -47,6 +58,22 @@ async def return_conversation(
     basket = await uow.orders.find_draft(conversation.customer_id)
     if basket is not None and (basket.waiting_deal or basket.recap_due_since):
         await uow.tx.enqueue(deal_task(basket.id))
+
+
+async def _leave_old_messages(
+    uow: UnitOfWork, conversation: Conversation, tenant: Tenant, at: datetime
+) -> None:
+    """Leave to staff what has waited for long in an assisted chat."""
+    until = at - MAX_MESSAGE_AGE
+    if tenant.restore is not None:  # the old server may have answered what came before
+        until = max(until, tenant.restore.restored_at)
+    if not await uow.messages.settle(conversation.id, MessageResolution.RECOVERED, until=until):
+        return
+    conversation.keep_waiting_for_staff()
+    oldest = await uow.messages.first_waiting_since(conversation.id)
+    conversation.settle(oldest_waiting=oldest)
+    if oldest is None:
+        await uow.turns.end_open(conversation.id, TurnOutcome.NOTHING_LEFT)
 
 
 async def _morning_for(
@@ -73,7 +100,13 @@ async def schedule_return_to_ai(
     uow: UnitOfWork, conversation: Conversation, *, at: datetime
 ) -> None:
     """Restart the timer for the return to the AI, after staff activity."""
+    if conversation.waits_for_mode:  # its mode sets the timer
+        return
     pause = (await uow.tenants.get(conversation.tenant_id)).service.ai_returns_after
+    if pause is not None and conversation.is_assisted:
+        closing = await apply_mode(uow, conversation, at=at)
+        if closing is not None and closing > at:  # a reply by day must not silence the evening
+            pause = min(pause, max(closing - at, STAFF_ACTIVE_FOR))
     conversation.schedule_return_to_ai(None if pause is None else at + pause)
 
 

@@ -8,6 +8,7 @@ from uuid import UUID
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.turns.store import TurnOutcome
+from commerce_agent.application.services.conversations.ai_modes import follow_mode
 from commerce_agent.application.services.conversations.hand_over import (
     return_conversation,
     schedule_return_to_ai,
@@ -188,7 +189,7 @@ class InboxService:
             await uow.commit()
 
     async def handle(self, claim: Claim) -> None:
-        """End a snooze or return the conversation to the AI when due (``conversation.clock``).
+        """End a snooze, follow the mode or return to the AI when due (``conversation.clock``).
 
         Raises:
             ClaimLost: another worker took over the task.
@@ -239,7 +240,11 @@ async def _change_status(
 async def _fire_due_timers(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:
     if conversation.snoozed_until is not None and conversation.snoozed_until <= at:
         conversation.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
-    if conversation.ai_returns_at is not None and conversation.ai_returns_at <= at:
+    is_due = conversation.ai_returns_at is not None and conversation.ai_returns_at <= at
+    if conversation.waits_for_mode or not is_due:
+        await follow_mode(uow, conversation, at=at)
+    else:
+        conversation.schedule_return_to_ai(None)
         if conversation.is_hand_over_unanswered:
             if conversation.status is ConversationStatus.OPEN:
                 conversation.need_attention(Attention.NOT_ANSWERED, at=at)
@@ -247,4 +252,3 @@ async def _fire_due_timers(uow: UnitOfWork, conversation: Conversation, *, at: d
                 conversation.attend(at=at)
         if conversation.owner is not Owner.AI:
             await return_conversation(uow, conversation, actor=PLATFORM, at=at)
-        conversation.schedule_return_to_ai(None)

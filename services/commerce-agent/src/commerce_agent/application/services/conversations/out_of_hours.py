@@ -23,6 +23,8 @@ async def send_out_of_hours_reply(
 
     The reply is sent once per closed period, and not if staff were active in that period.
     """
+    if conversation.is_assisted:
+        return
     if conversation.owner is not Owner.PERSON or not customer.accepts_notifications:
         return
     tenant = await uow.tenants.get(conversation.tenant_id)

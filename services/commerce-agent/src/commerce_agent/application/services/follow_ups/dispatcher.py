@@ -7,6 +7,7 @@ from uuid import UUID
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import SendKind
+from commerce_agent.application.services.conversations.assisted_chats import apply_mode
 from commerce_agent.application.services.follow_ups.stock_requests import is_in_stock
 from commerce_agent.application.services.notifications.send import customer_values, queue_proactive
 from commerce_agent.application.tasks import RESTORE_REVIEW_DELAY
@@ -180,6 +181,7 @@ async def _advance(uow: UnitOfWork, conversation: Conversation, follow_up: Follo
     at = await uow.now()
     if tenant.is_unreviewed and await _awaits_review(uow, tenant, follow_up):
         raise Postpone(RESTORE_REVIEW_DELAY)
+    await apply_mode(uow, conversation, at=at)  # a paused AI is an obstacle
     if follow_up.state is FollowUpState.WAITING:
         await _check_stock(uow, tenant, follow_up, at)
     elif follow_up.due_at > at:

@@ -11,6 +11,7 @@ from commerce_agent.application.ports.conversations.message_store import (
     NewMessage,
 )
 from commerce_agent.application.ports.inbound import ReceivedEvent
+from commerce_agent.application.services.conversations.ai_modes import follow_mode
 from commerce_agent.application.services.conversations.out_of_hours import send_out_of_hours_reply
 from commerce_agent.application.services.conversations.ticket_replies import reopen_resolved_tickets
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
@@ -197,6 +198,7 @@ class CustomerMessageIngestor:
         replaces: MessageId | None = None,
     ) -> None:
         channel, arrival, event, conversation, customer, now = incoming
+        await follow_mode(uow, conversation, at=now, has_new_message=True)
         early = []
         if has_out_of_order_events:
             early = await take_early_events(uow, channel, conversation, event.native_id)

@@ -78,6 +78,8 @@ async def record_rating(
         return
     if answer.rating.is_poor:
         conversation.mark_unread(now=now)
+    if conversation.is_assisted:
+        return
     shop = await uow.tenants.get(customer.tenant_id)
     line = rating_reply(
         language_of(customer.preferred_language, shop.language), is_poor=answer.rating.is_poor
@@ -99,7 +101,7 @@ async def apply_opt_out_keyword(
     """Record the customer's opt-in (``wanted``) or opt-out, and confirm it if ``answered``."""
     at = await uow.now()
     customer.opt_in(at=at) if wanted else customer.opt_out(at=at)
-    if answered:
+    if answered and not conversation.is_assisted:
         shop = await uow.tenants.get(customer.tenant_id)
         line = opt_confirmation_text(
             language_of(customer.preferred_language, shop.language), wanted=wanted
@@ -134,7 +136,7 @@ async def apply_marketing_keyword(
         customer.give_marketing_consent(ConsentSource.CHAT, at=sent_at)
     else:
         return
-    if answered:
+    if answered and not conversation.is_assisted:
         shop = await uow.tenants.get(customer.tenant_id)
         texts = SUBSCRIBED if wanted else UNSUBSCRIBED
         await uow.sends.add(

@@ -12,6 +12,7 @@ from commerce_agent.application.ports.conversations.message_store import (
 from commerce_agent.application.ports.conversations.send_store import EchoedSend
 from commerce_agent.application.ports.inbound import ReceivedEvent
 from commerce_agent.application.ports.turns.store import TurnOutcome
+from commerce_agent.application.services.conversations.assisted_chats import apply_mode
 from commerce_agent.application.services.conversations.hand_over import schedule_return_to_ai
 from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
@@ -116,6 +117,7 @@ class OutgoingMessageIngestor:
         conversation: Conversation,
     ) -> IngestResult:
         now = await uow.now()
+        await apply_mode(uow, conversation, at=now)
         sent_at = effective_sent_at(event, arrival)
         recovered = is_recovered(sent_at=sent_at, now=now)
         message_id = MessageId(new_id())

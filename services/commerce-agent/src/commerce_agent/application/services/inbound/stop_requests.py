@@ -40,9 +40,11 @@ async def apply_stop_request(
     sent_at: datetime,
     resolution: MessageResolution | None,
 ) -> None:
-    """Stop the messages, and confirm it unless the request is too old or its sender is blocked."""
+    """Stop the messages, and confirm it unless it is old, blocked or in an assisted chat."""
     customer.stop_messages(request.scope, at=sent_at)
     if resolution in (MessageResolution.RECOVERED, MessageResolution.REFUSED):
+        return
+    if conversation.is_assisted:
         return
     shop = await uow.tenants.get(customer.tenant_id)
     language = choose_language(customer.language, [text or ""], shop.language)

@@ -12,6 +12,7 @@ from commerce_agent.application.ports.turns.store import (
     TurnOutcome,
     TurnSnapshot,
 )
+from commerce_agent.application.services.conversations.assisted_chats import apply_mode
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.model_health.outage import leave_to_staff
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
@@ -152,6 +153,10 @@ class TurnContextLoader:
             return False
         if not snapshot.tenant.is_active:
             raise Postpone(_SUSPENDED_RETRY_DELAY)
+        if snapshot.has_mode:
+            await apply_mode(uow, conversation, at=snapshot.now)
+            if conversation.is_assisted:
+                return False
         if snapshot.tenant.ai_paused_at is not None and await uow.tenants.is_ai_paused():
             conversation.pause(at=snapshot.now, whole_shop=True)
             return False

@@ -1,7 +1,7 @@
 """Channel entity: a shop's WhatsApp number, real or simulated."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -209,21 +209,45 @@ class Channel(Aggregate):
             "webhook_secret_ciphertext": webhook_secret_ciphertext,
             "verify_token_ciphertext": verify_token_ciphertext,
         }
-        changes = {
-            field: value
-            for field, value in wanted.items()
-            if value is not None and value != getattr(self, field)
-        }
+        changes = self._changes(wanted)
         if self.is_hosted and api_key_ciphertext is None and changes.keys() & _ADDRESS_FIELDS:
             # the platform's key must reach neither another server nor another shop's session
             raise BadChannel("moving this number to another server or session needs an api_key")
         if self.business_account_id and api_key_ciphertext is None and "base_url" in changes:
             raise BadChannel("changing base_url needs the access_token again")
-        for changed, value in changes.items():
-            setattr(self, changed, value)
+        self._apply(changes, at)
         self._check_account()
         if verify_token_ciphertext is not None:
             self.webhook_verified_at = None
+
+    def set_ai_mode(
+        self,
+        mode: AiMode | None,
+        *,
+        at: datetime,
+        allows_demo_model: bool | None = None,
+        awaits_private_contacts: bool | None = None,
+    ) -> None:
+        """Choose whom the AI answers; ``None`` leaves a field unchanged. Raises `BadChannel`."""
+        if mode is AiMode.PRIVATE:
+            raise BadChannel("only a contact can be private, not a number", field="ai_mode")
+        wanted = {
+            "ai_mode": mode,
+            "allows_demo_model": allows_demo_model,
+            "awaits_private_contacts": awaits_private_contacts,
+        }
+        self._apply(self._changes(wanted), at)
+
+    def _changes(self, wanted: Mapping[str, object]) -> dict[str, object]:
+        return {
+            field: value
+            for field, value in wanted.items()
+            if value is not None and value != getattr(self, field)
+        }
+
+    def _apply(self, changes: Mapping[str, object], at: datetime) -> None:
+        for changed, value in changes.items():
+            setattr(self, changed, value)
         if changes:
             fields = tuple(name.removesuffix("_ciphertext") for name in changes)
             self._record(

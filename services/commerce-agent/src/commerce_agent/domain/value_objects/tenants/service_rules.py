@@ -84,6 +84,19 @@ class BusinessHours:
         opens, _ = next(self._shifts(at))
         return max(at, opens)
 
+    def next_closing(self, at: datetime) -> datetime | None:
+        """Return ``at`` if the shop is closed then, else when it closes within a week."""
+        if self.is_always:
+            return None
+        closing = at
+        for opens, closes in self._shifts(at):
+            if opens > closing:
+                return closing
+            if closes - at > timedelta(weeks=1):
+                break
+            closing = closes
+        return None
+
     def after(self, start: datetime, work: timedelta) -> datetime:
         """Add working time to ``start``. A zero or negative duration returns ``start``."""
         if self.is_always or work <= timedelta(0):

@@ -23,6 +23,7 @@ from sqlalchemy.dialects.postgresql import INTERVAL
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.conversation import (
+    ASSISTED,
     SHOP_PAUSE,
     Conversation,
     ConversationNotFound,
@@ -156,6 +157,11 @@ _PENDING_AI_REPLY = text(
       AND state IN ('pending', 'sending', 'unknown')
     """
 )
+_FOLLOWS_MODE = or_(
+    conversations.c.is_assisted,
+    conversations.c.owner_reason == ASSISTED,
+    conversations.c.last_message_at > text("platform_now() - interval '7 days'"),
+)
 _MAX_OPEN_ATTEMPTS = 5
 """A conversation can be merged into another between two statements, so `open` retries."""
 
@@ -235,6 +241,16 @@ class SqlConversationRepository:
 
     async def ids_with_pending_reply(self) -> list[ConversationId]:
         return list(await self._connection.scalars(_PENDING_AI_REPLY, {"tenant": self._tenant_id}))
+
+    async def ids_following_mode(self, channel_id: ChannelId) -> list[ConversationId]:
+        return await self._ids(conversations.c.channel_id == channel_id, _FOLLOWS_MODE)
+
+    async def ids_waiting_for_mode(self) -> list[ConversationId]:
+        return await self._ids(conversations.c.owner_reason == ASSISTED)
+
+    async def _ids(self, *conditions: ColumnElement[bool]) -> list[ConversationId]:
+        query = select(conversations.c.id).filter_by(tenant_id=self._tenant_id).where(*conditions)
+        return list(await self._connection.scalars(query.order_by(conversations.c.id)))
 
     async def ids_waiting_for_shop_resume(self) -> list[ConversationId]:
         query = (

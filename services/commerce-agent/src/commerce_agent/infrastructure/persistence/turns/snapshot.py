@@ -35,6 +35,7 @@ from commerce_agent.infrastructure.persistence.turns.questions import (
     to_sent_questions,
 )
 from llm_worker.domain.services.known_models import transcription_model
+from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL
 from shared.persistence.driver.prepared import Prepared, Record
 from shared.persistence.tables import ACTIVITY
@@ -130,6 +131,8 @@ _SNAPSHOT = Prepared(
            customer.name AS customer_name, customer.language AS customer_language,
            coalesce(customer.address, '') <> '' AS has_address, customer.note,
            customer.phone IS NOT NULL AS has_phone,
+           (SELECT coalesce(customer.ai_mode, n.ai_mode) IS NOT NULL OR n.awaits_private_contacts
+            FROM channels n WHERE n.tenant_id = c.tenant_id AND n.id = c.channel_id) AS has_mode,
            ({_LAST_DELIVERY}) AS last_delivery, {BACKGROUND_SQL} AS background,
            EXISTS (SELECT FROM price_list_customers l WHERE l.tenant_id = c.tenant_id
                    AND l.customer_id = c.customer_id) AS has_price_list,
@@ -206,11 +209,16 @@ class SqlTurnSnapshotReader(TenantStore):
             recent_turns=row["recent_turns"],
             is_over_budget=row["is_over_budget"],
             inbox_is_behind=row["inbox_is_behind"],
+            has_mode=row["has_mode"],
             has_stale_state=row["has_stale_state"],
         )
 
     async def accepts_images(self, llm_config_name: str) -> bool:
         return bool(await self._connection.scalar(_MODEL, {"name": llm_config_name}))
+
+    async def is_demo_model(self, llm_config_name: str) -> bool:
+        row = (await self._connection.execute(_MODEL, {"name": llm_config_name})).first()
+        return row is not None and row.provider == ProviderType.OFFLINE
 
     async def accepts_audio(self, llm_config_name: str) -> bool:
         row = (await self._connection.execute(_MODEL, {"name": llm_config_name})).first()

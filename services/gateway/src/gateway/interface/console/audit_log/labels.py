@@ -49,6 +49,8 @@ FIELDS: Final = {
     "net_sales_since": N_("Start of the present report rules"),
     "checking_model": N_("Checking model"),
     "checking_off": N_("No checking model"),
+    "ai_mode": N_("AI mode"),
+    "allows_demo_model": N_("The demo model may answer"),
     "ai_paused_at": N_("AI paused"),
     "restored_at": N_("Restored from a backup"),
     "restore_reviewed_at": N_("Restore reviewed"),

@@ -1,0 +1,31 @@
+"""Applies the modes of a number and a contact to their chat. Callers hold its lock and commit."""
+
+from datetime import datetime
+
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.services.ai_modes import ai_answers_from, has_mode
+
+
+async def apply_mode(
+    uow: UnitOfWork, conversation: Conversation, *, at: datetime
+) -> datetime | None:
+    """Update ``is_assisted``, which pauses the AI, and return the result of `ai_answers_from`."""
+    answers_from = await _answers_from(uow, conversation, at)
+    if answers_from == at:
+        conversation.end_assisting()
+    else:
+        conversation.assist(at=at, until=answers_from)
+    return answers_from
+
+
+async def _answers_from(
+    uow: UnitOfWork, conversation: Conversation, at: datetime
+) -> datetime | None:
+    channel = await uow.channels.get(conversation.channel_id)
+    customer = await uow.customers.get(conversation.customer_id)
+    if not has_mode(channel, customer):
+        return at
+    tenant = await uow.tenants.get(conversation.tenant_id)
+    has_demo_model = await uow.turn_snapshots.is_demo_model(tenant.llm_config_name)
+    return ai_answers_from(channel, customer, tenant, has_demo_model=has_demo_model, at=at)
