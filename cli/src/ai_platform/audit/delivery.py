@@ -29,7 +29,7 @@ RULES = (
             SELECT tenant_id, ARRAY['order:' || id] AS ids,
                    'was placed after its time, ' || (delivery ->> 'scheduled_for') AS detail
             FROM orders
-            WHERE tenant_id = ANY(:tenants)
+            WHERE tenant_id = ANY(:tenants) AND NOT is_recorded
               AND (delivery ->> 'scheduled_for')::timestamptz + :late < confirmed_at
             """,
     ),

@@ -237,6 +237,8 @@ class Order(Negotiation, Fulfilment, RefundBook):
         """Replace an order once this draft is confirmed, with its delivery and payment method."""
         self.replaces = original.id
         self.replaces_number = original.number or ""
+        self.is_recorded = original.is_recorded
+        self.is_silent = original.is_silent
         self.delivery = original.delivery
         self.payment_method = original.payment_method
 
@@ -249,6 +251,7 @@ class Order(Negotiation, Fulfilment, RefundBook):
     ) -> None:
         """Send an exchange's new items where the original went, for ``fee`` if there is one."""
         assert original.delivery is not None
+        self.is_silent = original.is_silent
         self.delivery = replace(original.delivery, scheduled_for=None)
         self.adjustments = Adjustments(exchange_of=original.number or "", carried=credit)
         if fee is not None:
@@ -270,6 +273,14 @@ class Order(Negotiation, Fulfilment, RefundBook):
 
     def sell_at_counter(self) -> None:
         self.at_counter = True
+
+    def become_recorded(self, *, agreed_at: datetime) -> None:
+        """Stand for a sale that staff agreed with the customer at this time."""
+        self.is_recorded = True
+        self.created_at = min(agreed_at, self.created_at)  # a phone's clock can be ahead
+
+    def set_silent(self, is_silent: bool) -> None:
+        self.is_silent = is_silent
 
     def become_real(self) -> None:
         """Stop being a test order, because its customer has written to a real number."""

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from commerce_agent.domain.entities.order import Order, OrderIncomplete
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
-from commerce_agent.domain.value_objects.orders.deals import DealStatus
+from commerce_agent.domain.value_objects.orders.deals import Deal, DealStatus
 from commerce_agent.domain.value_objects.pricing import StaffDiscount, StaffShippingFee
 from shared.kernel.errors import Conflict, Invalid
 
@@ -48,7 +48,12 @@ def approve_deal(order: Order, *, reason: str, actor: str, at: datetime) -> None
 
     Raises `NoDealWaiting`, and as `give_discount` does.
     """
-    deal = order.require_waiting_deal()
+    apply_deal(order, order.require_waiting_deal(), reason=reason, actor=actor)
+    order.decide_deal(DealStatus.APPROVED, actor=actor, at=at)
+
+
+def apply_deal(order: Order, deal: Deal, *, reason: str, actor: str) -> None:
+    """Set a deal's discount and shipping fee. Raises as `give_discount` does."""
     if not order.lines:
         raise OrderIncomplete("the order is empty", missing="lines")
     if discount := order.discount_for(deal):
@@ -58,4 +63,3 @@ def approve_deal(order: Order, *, reason: str, actor: str, at: datetime) -> None
     if deal.terms.shipping_fee is not None and not order.is_pick_up:
         fee = StaffShippingFee(amount=deal.terms.shipping_fee.amount, reason=reason, actor=actor)
         order.adjust(replace(order.adjustments, shipping_fee=fee))
-    order.decide_deal(DealStatus.APPROVED, actor=actor, at=at)

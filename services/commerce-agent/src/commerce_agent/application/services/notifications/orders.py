@@ -147,6 +147,8 @@ class OrderNotifier:
         order: Order,
         claim: Claim,
     ) -> None:
+        if not (order.notifies() or occasion.is_asked_for):
+            return
         tenant = await uow.tenants.get(order.tenant_id)
         customer = await uow.customers.get(order.customer_id)
         at = await uow.now()
@@ -365,7 +367,7 @@ def _matches_fulfilment(occasion: NotificationKind, order: Order) -> bool:
     awaits_hand_over = order.fulfilment_status is FulfilmentStatus.SHIPPED
     if occasion is NotificationKind.TRACKING_SET:
         return bool(order.tracking) and awaits_hand_over
-    if order.is_paid_at_hand_over or order.is_pick_up:
+    if order.is_paid_at_hand_over or order.is_pick_up or order.is_recorded:
         return awaits_hand_over
     return True
 

@@ -42,6 +42,8 @@ async def pay_and_hand_over(
     await uow.flush()  # the database follows the statuses one at a time
     if order.total.amount:
         options = ReceiptOptions(paid_into=paid_into)
+        if order.confirmed_at != at:
+            options["paid_at"] = order.confirmed_at
         await book_receipts(uow, [(order, None)], method, order.total, actor, options, rng)
     else:
         await complete_sale(uow, order, at=at)
@@ -49,7 +51,7 @@ async def pay_and_hand_over(
 
 
 async def hand_over_goods(uow: UnitOfWork, order: Order) -> None:
-    """Mark the goods of an order that has just been paid as picked up."""
+    """Mark the goods of an order that is paid, or collected later, as delivered."""
     await uow.flush()  # the database follows the statuses one at a time
     at = await uow.now()  # read again, so that the history has the payment first
     await ship_order(uow, order, at=at)

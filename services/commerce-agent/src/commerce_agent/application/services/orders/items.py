@@ -55,6 +55,8 @@ class OrderItem:
     name: str | None = None
     unit_price: Money | None = None
     """With ``name``, for a custom line. Only staff give them."""
+    agreed_price: Money | None = None
+    """A product's unit price with its options, in an order that staff make."""
 
     @property
     def is_custom(self) -> bool:
@@ -83,13 +85,16 @@ class OrderItem:
         )
 
 
-_ITEM_FIELDS = [each.name for each in fields(OrderItem)]
+_ITEM_FIELDS = [each.name for each in fields(OrderItem) if each.name != "agreed_price"]
 
 
-async def add_to(uow: UnitOfWork, order: Order, item: OrderItem) -> OrderLine:
+async def add_to(
+    uow: UnitOfWork, order: Order, item: OrderItem, *, limit: int | None = None
+) -> OrderLine:
     """Add an item at its current price. Raises as `_line_for` and `Order.add` do."""
     added = await _line_for(uow, item)
-    order.add_line(added, most=await max_units(uow, order, item.product_id), at=await uow.now())
+    limit = limit or await max_units(uow, order, item.product_id)
+    order.add_line(added, most=limit, at=await uow.now())
     await price_basket(uow, order)
     return order.line(added.id)
 

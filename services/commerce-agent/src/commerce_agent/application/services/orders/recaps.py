@@ -42,17 +42,14 @@ async def show_order(
     if deal and deal.terms.shipping_fee is not None and order.delivery is not None:
         raise DealWaiting  # before the customer is offered couriers at their regular fees
     await refresh_voucher(uow, order, at=at)
-    if order.replaces is not None:
-        replaced = await uow.orders.get(order.replaces)
-        carried = replaced.paid if replaced.is_part_paid else 0
-        order.adjust(replace(order.adjustments, carried=carried))
+    await note_carried_money(uow, order)
     terms = PriceTerms(
         sheets=order.terms.sheets,
         tax=tenant.tax,
         deposit=DepositTerms(settings=tenant.payment_settings.deposits).including(
             products.values()
         ),
-        ready=await _ready_day(uow, order, at=at),
+        ready=await ready_day_of(uow, order, at=at),
     )
     terms = await add_shipping_terms(uow, order, terms, at=at, warnings=warnings)
     if proposes_payment or order.payment_method is not None:  # last: it depends on the total
@@ -78,12 +75,20 @@ async def show_counter_sale(uow: UnitOfWork, order: Order, *, at: datetime) -> R
 async def require_current_terms(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Raise `BelowMinimum`, or `RecapOutdated` if the recap's ready day no longer holds."""
     require_minimums(order, await products_in(uow, order))
-    ready = await _ready_day(uow, order, at=at)
+    ready = await ready_day_of(uow, order, at=at)
     if order.shown and (ready and ready.day) != (order.ready and order.ready.day):
         raise RecapOutdated("the day on which the order is ready has changed")
 
 
-async def _ready_day(uow: UnitOfWork, order: Order, *, at: datetime) -> ReadyDay | None:
+async def note_carried_money(uow: UnitOfWork, order: Order) -> None:
+    """Let a change count what the order that it replaces has received."""
+    if order.replaces is not None:
+        replaced = await uow.orders.get(order.replaces)
+        carried = replaced.paid if replaced.is_part_paid else 0
+        order.adjust(replace(order.adjustments, carried=carried))
+
+
+async def ready_day_of(uow: UnitOfWork, order: Order, *, at: datetime) -> ReadyDay | None:
     tenant = await uow.tenants.get(order.tenant_id)
     hours = opening_hours(tenant.business_hours, tenant.profile.hours)
     original = await uow.orders.get(order.replaces) if order.replaces else None

@@ -5,21 +5,33 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
+from commerce_agent.application.services.order_terms import products_in
 from commerce_agent.application.services.orders.counter_sales import (
     add_walk_in_customer,
+    hand_over_goods,
     pay_and_hand_over,
 )
 from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
 from commerce_agent.application.services.orders.recaps import show_counter_sale, show_order
+from commerce_agent.application.services.orders.recorded_sales import (
+    RecordedSale,
+    find_agreed_basket,
+    show_recorded_sale,
+)
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.methods import require_method
+from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs
 from commerce_agent.application.services.vouchers import apply_voucher
+from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import require_real_customer
-from commerce_agent.domain.entities.order import BadOrder, Order, RecapOutdated
+from commerce_agent.domain.entities.order import MAX_QUANTITY, BadOrder, Order, RecapOutdated
 from commerce_agent.domain.entities.orders.errors import OrderNotFound
+from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, agreed_on
 from commerce_agent.domain.services.delivery.limits import Warnings
+from commerce_agent.domain.services.orders.agreed_prices import agree_prices
 from commerce_agent.domain.services.orders.changes import link_change, require_changeable
+from commerce_agent.domain.services.payments.rules import for_delivery
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.deposits import BadDeposit, DepositRule
@@ -56,6 +68,14 @@ class NewOrder:
     """The customer, who may be `WALK_IN`, pays by ``payment_method`` and takes the goods now."""
     paid_into: str | None = None
     """The bank account of a transfer at the counter."""
+    recorded: RecordedSale | None = None
+    is_silent: bool | None = None
+    """With ``None``, it is silent only if the order that it replaces is."""
+    on_credit: bool = False
+    """The goods may leave before they are paid."""
+    pay_by: datetime | None = None
+    is_handed_over: bool = False
+    """The customer has the goods, and owes the total until a payment is recorded."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,13 +148,42 @@ class StaffOrderService:
             uow.orders.add(order)
             await uow.flush()  # the database accepts a new order only as a draft
             basket_id = basket.id if basket else None
-            await confirm_order(uow, order, order.recap, at=at, notify=notify, basket_id=basket_id)
+            await confirm_order(
+                uow,
+                order,
+                order.recap,
+                at=at,
+                notify=notify,
+                basket_id=basket_id,
+                placed_at=order.created_at,
+            )
             if new.at_counter:
+                if order.needs_proof and (basket or new.recorded):  # its payment approves them
+                    await take_waiting_proofs(uow, order, basket_id=basket_id or order.id, at=at)
                 await pay_and_hand_over(
                     uow, order, paid_into=new.paid_into, actor=actor, at=at, rng=self.rng
                 )
+            else:
+                await _set_time_to_pay(uow, order, new, actor=actor, at=at)
+                if new.is_handed_over:
+                    await hand_over_goods(uow, order)
             await uow.commit()
         return order
+
+
+async def _set_time_to_pay(
+    uow: UnitOfWork, order: Order, new: NewOrder, *, actor: str, at: datetime
+) -> None:
+    if order.status.is_paid:
+        return
+    if new.on_credit or new.is_handed_over:
+        term = (await uow.tenants.get(order.tenant_id)).payment_settings.deposits.term
+        order.allow_collect_later(at=at, due_at=new.pay_by, term=term, actor=actor)
+    elif new.pay_by is not None:
+        order.keep_payment_deadline(new.pay_by)
+    else:
+        return
+    await uow.tx.enqueue(expiry_task(order))  # it follows the due date
 
 
 def _replaced_basket(basket: Order | None, new: NewOrder) -> Order | None:
@@ -142,7 +191,9 @@ def _replaced_basket(basket: Order | None, new: NewOrder) -> Order | None:
     if basket is None or not new.at_counter:
         return basket
     sold = {item.product_id for item in new.items}
-    is_bought = new.from_basket and any(line.product_id in sold for line in basket.lines)
+    is_bought = (new.from_basket or new.recorded) and any(
+        line.product_id in sold for line in basket.lines
+    )
     return basket if is_bought else None
 
 
@@ -165,7 +216,7 @@ async def _start(
     tenant = await uow.tenants.get(uow.tx.tenant_id)
     if not new.at_counter:
         require_real_customer(new.customer_id)
-    elif new.replaces or new.delivery != PICK_UP:
+    elif new.replaces or (new.delivery != PICK_UP and not new.recorded):
         raise BadOrder("A sale at the counter has no delivery, and replaces no order.")
     if new.customer_id != WALK_IN:  # which a shop's first quote does not find yet
         await uow.customers.get(new.customer_id)
@@ -192,26 +243,64 @@ async def _fill(
             raise OrderNotFound
         require_changeable(original)
         link_change(order, original)
+    if new.is_silent is not None:
+        order.set_silent(new.is_silent)
+    agreed_basket = None
+    if new.recorded:
+        order.become_recorded(agreed_at=new.recorded.agreed_at or at)
+        agreed_basket = await find_agreed_basket(uow, order, new.recorded)
+    basket = agreed_basket or basket
     if basket is not None and basket.replaces == new.replaces:
         order.carry_delivery(basket.delivery)  # a new address then ends the fee that staff set
         order.adjust(basket.adjustments)
-    for product_id in sorted(each.product_id for each in new.items if not each.is_custom):
-        await uow.products.get(product_id)  # one lock order
-    for item in new.items:
-        await add_to(uow, order, item)
-    await reprice(uow, order, at=at)
+    await _add_items(uow, order, new, agreed_basket, at=at)
     order.set_delivery(new.delivery)
     order.set_note(new.note)
     await _adjust(uow, order, new)
     order.set_payment_method(new.payment_method)
-    if new.at_counter:
+    if new.recorded:
+        order.set_payment_method(_agreed_method(new, agreed_basket))
+        await show_recorded_sale(uow, order, new.recorded, at=at, warnings=warnings)
+    elif new.at_counter:
         await show_counter_sale(uow, order, at=at)
         return
-    await show_order(uow, order, at=at, proposes_payment=False, warnings=warnings)
+    else:
+        await show_order(uow, order, at=at, proposes_payment=False, warnings=warnings)
     if new.deposit and (new.deposit.amount or 0) > order.total.amount:
         raise BadDeposit("The deposit cannot be more than the order's total.", field="deposit")
-    if new.payment_method is not None:
+    if new.payment_method is not None and not new.recorded:
         await require_method(uow, order, new.payment_method)
+
+
+async def _add_items(
+    uow: UnitOfWork, order: Order, new: NewOrder, agreed_basket: Order | None, *, at: datetime
+) -> None:
+    """Add the items at the prices agreed now or earlier, or else at today's."""
+    for product_id in sorted(each.product_id for each in new.items if not each.is_custom):
+        await uow.products.get(product_id)  # one lock order
+    named = []
+    for item in new.items:
+        line = await add_to(uow, order, item, limit=MAX_QUANTITY if new.recorded else None)
+        named.append((line.id, item.agreed_price))
+    await reprice(uow, order, at=at)
+    if agreed_basket is not None:
+        order.price_from((*agreed_basket.terms.sheets, *order.terms.sheets))
+    elif new.replaces is not None:
+        original = await uow.orders.get(new.replaces)
+        if agreed := agreed_on(original.terms.sheets):
+            order.price_from((*order.terms.sheets, PriceSheet(regular={}, agreed=agreed)))
+    agree_prices(order, named, await products_in(uow, order))
+
+
+def _agreed_method(new: NewOrder, basket: Order | None) -> PaymentMethod | None:
+    """Return a recorded sale's method. No courier collects for goods that the customer has."""
+    if new.at_counter:
+        return new.payment_method
+    shown = basket.payment_method if basket else None
+    method = for_delivery(new.payment_method or shown, new.delivery)
+    if new.is_handed_over and method is PaymentMethod.COD and shown is not PaymentMethod.COD:
+        return PaymentMethod.CASH
+    return method
 
 
 async def _adjust(uow: UnitOfWork, order: Order, new: NewOrder) -> None:

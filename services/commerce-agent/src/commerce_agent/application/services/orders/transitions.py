@@ -52,11 +52,13 @@ async def confirm_order(
     scheduled_for: datetime | None = None,
     notify: bool = True,
     basket_id: OrderId | None = None,
+    placed_at: datetime | None = None,
 ) -> None:
     """Number the order, reserve its stock, and schedule its reminder and expiry.
 
     An order that it replaces is cancelled first. With ``notify``, the customer is told of a change
     that they did not confirm in the chat. ``basket_id`` is the basket that a staff order replaces.
+    ``placed_at`` is the time of a sale that is recorded afterwards.
 
     Raises as `OrderService.confirm` does.
     """
@@ -66,7 +68,7 @@ async def confirm_order(
     hold = hold_for(tenant, order, at, scheduled_for)
     if in_chat:
         hold = max(hold, hold_until_pick_up(tenant, order, at, scheduled_for))
-    number = await allocate_number(uow, tenant, order, at=at)
+    number = await allocate_number(uow, tenant, order, at=placed_at or at)
 
     carried: list[tuple[Payment, int]] = []
     if replaced is not None:
@@ -79,9 +81,10 @@ async def confirm_order(
         in_chat=in_chat,
         note=note,
         scheduled_for=scheduled_for,
+        placed_at=placed_at,
     )
     await uow.stock.reserve(order)
-    await take_voucher_use(uow, order, at=at)
+    await take_voucher_use(uow, order, at=placed_at or at)
 
     if replaced is not None:
         await _carry_proof(uow, replaced, order, hold=hold, at=at)
@@ -105,12 +108,13 @@ async def _require_confirmable(
     """Check the rules that need more than the order itself."""
     if replaced is not None and not in_chat:
         replaced.require_not_asked_to_cancel()
-    adds_hold = not (replaced or order.at_counter)
+    has_own_terms = order.at_counter or (order.is_recorded and not in_chat)
+    adds_hold = not (replaced or has_own_terms)
     if adds_hold and await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
         raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
     if order.is_open and order.adjustments.carried > (replaced.paid if replaced else 0):
         raise RecapOutdated  # it names money that the original no longer has
-    if not order.at_counter:  # its method need not be one that the chat offers
+    if not has_own_terms:  # its method need not be one that the chat offers
         await require_current_payment_terms(uow, order)
 
 
@@ -150,7 +154,7 @@ async def _await_payment(
         await complete_sale(uow, order, at=at)
     elif order.is_on_credit:
         await process_rest(uow, order, at=at)
-    else:
+    elif not order.is_recorded:
         await schedule_expiry(uow, tenant, order, deadline=at + hold)
 
 

@@ -41,7 +41,7 @@ async def notify_customer(
     With ``names_debt``, it says what is now due on the order.
     """
     customer = await uow.customers.get(order.customer_id)
-    if conversation is None or not customer.accepts_notifications:
+    if conversation is None or not customer.accepts_notifications or not order.notifies():
         return
     kind = NotificationKind.RETURN_MOVED
     language = await language_for(uow, conversation)

@@ -233,6 +233,12 @@ class Basket(OrderState):
         self._require_open()
         self._set_lines(lower.apply(self.lines))
 
+    def price_from(self, sheets: tuple[PriceSheet, ...]) -> None:
+        """Price the lines by these sheets, and keep them. Raises `OrderNotOpen`."""
+        self._require_open()
+        self._set_lines(price_lines(self.lines, sheets))
+        self.terms = replace(self.terms, sheets=sheets)
+
     def adjust(self, adjustments: Adjustments) -> None:
         """Replace the voucher and what staff have set. Raises `OrderNotOpen`."""
         self._require_open()
@@ -299,13 +305,14 @@ class Basket(OrderState):
         in_chat: bool = False,
         note: str = "",
         scheduled_for: datetime | None = None,
+        placed_at: datetime | None = None,
     ) -> None:
         """Confirm the order against the recap that the customer agreed to.
 
         With ``in_chat``, the recap must have been sent in a reply: a regenerated recap that was
         never sent cannot be confirmed. ``note`` is text that came with the confirmation, such as a
         pick-up time, and is appended to the order's note. ``scheduled_for`` is the time that it
-        names; the stored hash then covers it.
+        names; the stored hash then covers it. ``placed_at`` is the time of an earlier sale.
 
         Raises:
             IllegalOrderTransition: the order is not a draft.
@@ -327,15 +334,16 @@ class Basket(OrderState):
             )
         self.status = OrderStatus.CONFIRMED
         self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
-        self.expires_at = self.reservation_start(at) + hold
-        self.confirmed_at = at
+        deadline = self.reservation_start(at) + hold
+        self.expires_at = None if self.is_recorded else deadline
+        self.confirmed_at = placed_at or at
         self._record(
             OrderConfirmed(
                 **self._event_fields(at),
                 number=self.number,
                 amount=self.total.amount,
                 currency=self.currency,
-                expires_at=self.expires_at,
+                expires_at=deadline,
                 payment_method=self.payment_method,
                 at_counter=self.at_counter,
             )

@@ -141,7 +141,7 @@ class Settlement(OrderState):
     @property
     def is_held_for_proof(self) -> bool:
         """True if only a waiting proof keeps the reservation from ending."""
-        is_kept = self.is_on_credit or self.unpaid_progress is not None
+        is_kept = self.is_on_credit or self.is_recorded or self.unpaid_progress is not None
         has_no_end = self.holds_stock and self.expires_at is None
         return self.proof_at is not None and has_no_end and not is_kept
 
@@ -244,7 +244,7 @@ class Settlement(OrderState):
                     "an order that is %(status)s has no reserved stock", status=self.status.value
                 )
             )
-        if self.is_on_credit and self.called_off is None:
+        if (self.is_on_credit or self.is_recorded) and self.called_off is None:
             return
         self.expires_at = until
         self._record(OrderHoldExtended(**self._event_fields(at), expires_at=until))
@@ -501,7 +501,8 @@ class Settlement(OrderState):
         else:
             self.due_at = self.rest_asked_at = None
             if self.called_off is None or self.expires_at is None:
-                expires = self.fulfilment_status is FulfilmentStatus.UNFULFILLED
+                is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+                expires = not (is_begun or self.is_recorded)
                 self.expires_at = self.reservation_start(at) + hold if expires else None
         self._record(
             OrderReopened(
@@ -510,7 +511,7 @@ class Settlement(OrderState):
         )
 
     def keep_payment_deadline(self, due_at: datetime | None) -> None:
-        """Take over the day on which the replaced order's balance was due."""
+        """Take over an agreed day to pay, such as that of the replaced order's balance."""
         self.due_at = due_at
 
     def assign_courier_account(self, account_id: MoneyAccountId) -> None:

@@ -105,6 +105,10 @@ class OrderState(Aggregate):
     deal: Deal | None = None
     recap_due_since: datetime | None = None
     """When staff set a price or decided a deal, until a recap has told the customer."""
+    is_recorded: bool = False
+    """Staff agreed the sale with the customer themselves, so it does not expire."""
+    is_silent: bool = False
+    """The customer gets only the messages about it that staff ask for."""
     at_counter: bool = field(default=False, init=False)
     """True while it is placed, paid and handed over in one step. Only its events store this."""
 
@@ -156,6 +160,10 @@ class OrderState(Aggregate):
         """True until the goods are with a courier or the customer, so also if ready for pick-up."""
         is_ready = self.is_pick_up and self.fulfilment_status is FulfilmentStatus.SHIPPED
         return is_ready or not self.fulfilment_status.is_dispatched
+
+    def notifies(self, chosen: bool | None = None) -> bool:
+        """Check whether the customer is sent a message. ``chosen`` is staff's wish for this one."""
+        return not self.is_silent if chosen is None else chosen
 
     def is_overdue(self, at: datetime) -> bool:
         """Check whether the stock reservation has expired without payment."""

@@ -8,8 +8,19 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.line_prices import NO_LOWER_PRICES, LowerPrices
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.catalogue.prices import Offer
-from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
 from shared.kernel.money import Money
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AgreedPrice:
+    """The price that staff agreed for one line."""
+
+    line_id: LineId
+    variant_ids: frozenset[VariantId]
+    """The line's variant, and the others that may take its place at this price."""
+    price: Money
+    """Without the options, so it is negative if they cost more than was agreed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -19,6 +30,8 @@ class PriceSheet:
     regular: Mapping[VariantId, Money]
     surcharges: Mapping[ProductId, tuple[ChosenOption, ...]] = field(default_factory=dict)
     lower: LowerPrices = NO_LOWER_PRICES
+    agreed: tuple[AgreedPrice, ...] = ()
+    """These replace the prices of every sheet, whether they are lower or higher."""
 
     @classmethod
     def of(cls, products: Iterable[Product], lower: LowerPrices) -> "PriceSheet":
@@ -36,6 +49,18 @@ class PriceSheet:
 
 
 def price_lines(lines: Sequence[OrderLine], sheets: Sequence[PriceSheet]) -> tuple[OrderLine, ...]:
+    """Price each line as staff agreed, or else as the catalogue had it."""
+    agreed = agreed_on(sheets)
+    return tuple(_at_agreed_price(line, agreed) for line in at_catalogue_prices(lines, sheets))
+
+
+def agreed_on(sheets: Sequence[PriceSheet]) -> tuple[AgreedPrice, ...]:
+    return tuple(price for sheet in sheets for price in sheet.agreed)
+
+
+def at_catalogue_prices(
+    lines: Sequence[OrderLine], sheets: Sequence[PriceSheet]
+) -> tuple[OrderLine, ...]:
     """Price each variant and option by the first sheet that has it. Other lines stay the same."""
     priced = tuple(lines)
     for sheet in reversed(sheets):
@@ -59,6 +84,20 @@ def is_on_sheets(line: OrderLine, sheets: Sequence[PriceSheet]) -> bool:
     """Check that the sheets have the line's variant and all its options."""
     has_variant = any(line.variant_id in each.regular for each in sheets)
     return has_variant and all(_listed(line, each, sheets) for each in line.options)
+
+
+def _at_agreed_price(line: OrderLine, agreed: Sequence[AgreedPrice]) -> OrderLine:
+    """Use the line's own price. After a change of its note, options or size, use the highest."""
+    own = [each for each in agreed if each.line_id == line.id]
+    found = own or [each for each in agreed if line.variant_id in each.variant_ids]
+    if not found:
+        return line
+    price = max((each.price for each in found), key=lambda price: price.amount)
+    if price.amount >= 0:
+        return with_price(line, price, line.options)
+    unit_price = Money(max(price.amount + line.surcharge.amount, 0), price.currency)
+    free = tuple(replace(option, surcharge=Money(0, price.currency)) for option in line.options)
+    return with_price(line, unit_price, free)
 
 
 def _at_regular_price(

@@ -59,6 +59,19 @@ class NotificationKind(StrEnum):
     """Staff took a step in a return or an exchange."""
 
     @property
+    def is_asked_for(self) -> bool:
+        """True if, for a silent order, it is queued only when a person asks for it."""
+        return self in (
+            NotificationKind.CANCELLED,
+            NotificationKind.CANCELLED_BY_SHOP,
+            NotificationKind.CORRECTED,
+            NotificationKind.CORRECTION_DECLINED,
+            NotificationKind.PAYMENT_REVERSED,
+            NotificationKind.REST_DUE,
+            NotificationKind.RETURNED,
+        )
+
+    @property
     def can_wait(self) -> bool:
         """True if it is held back during quiet hours, as the customer is not waiting for it."""
         return self in (NotificationKind.EXPIRED, NotificationKind.REMINDER)

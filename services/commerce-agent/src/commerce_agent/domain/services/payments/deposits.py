@@ -56,7 +56,7 @@ def rest_request_time(tenant: Tenant, order: Order, at: datetime) -> datetime | 
     It is asked for once: when the order is ready for pick-up, or else on its due date. The rest of
     a cash or COD order is paid at the hand-over.
     """
-    if order.rest_asked_at is not None or order.due_at is None:
+    if order.rest_asked_at is not None or order.due_at is None or not order.notifies():
         return None
     if order.is_paid_at_hand_over and not order.collect_later:
         return None

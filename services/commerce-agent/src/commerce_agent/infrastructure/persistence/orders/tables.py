@@ -92,6 +92,8 @@ orders = Table(
     timestamp_column("recap_due_since"),
     Column("earlier_bills", JSONB, nullable=False, server_default=text("'[]'")),
     Column("is_quiet_change", Boolean, nullable=False, server_default="false"),
+    Column("is_recorded", Boolean, nullable=False, server_default="false"),
+    Column("is_silent", Boolean, nullable=False, server_default="false"),
     timestamp_column("due_date"),
     timestamp_column("due_from"),
     timestamp_column("overdue_at"),
@@ -121,7 +123,7 @@ orders = Table(
     ),
     CheckConstraint(
         "status <> 'confirmed' or expires_at is not null or proof_at is not null"
-        " or due_at is not null or fulfilment_status <> 'unfulfilled'",
+        " or due_at is not null or fulfilment_status <> 'unfulfilled' or is_recorded",
         name="hold_ends",
     ),
     CheckConstraint(

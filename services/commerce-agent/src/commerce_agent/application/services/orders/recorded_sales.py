@@ -1,0 +1,112 @@
+"""The pricing of a sale that staff agreed with the customer, in the caller's transaction."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from commerce_agent.application.services.delivery import ShippingQuoteNeeded, add_shipping_terms
+from commerce_agent.application.services.orders.recaps import note_carried_money, ready_day_of
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import Order, OrderNotFound, OrderNotOpen
+from commerce_agent.domain.services.customer_texts.deals import approval_reason
+from commerce_agent.domain.services.delivery.limits import Warnings
+from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
+from commerce_agent.domain.services.pricing import PriceTerms
+from commerce_agent.domain.services.staff_adjustments import apply_deal
+from commerce_agent.domain.value_objects.delivery import Delivery
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, Deal, DealTerms
+from shared.kernel.errors import Invalid
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordedSale:
+    """What staff agreed. The shop's limits, deposit rules and payment charges do not apply."""
+
+    actor: str
+    agreed_at: datetime | None = None
+    """``None`` for now."""
+    deal: DealTerms = NO_DEAL
+    basket_id: OrderId | None = None
+    """The basket whose recap the customer agreed to. All that the recap charged stays."""
+
+
+async def find_agreed_basket(uow: UnitOfWork, order: Order, sale: RecordedSale) -> Order | None:
+    """Return the sale's basket. Raises `OrderNotFound`, and `OrderNotOpen` if it was placed."""
+    if sale.basket_id is None:
+        return None
+    basket = await uow.orders.get(sale.basket_id)
+    if basket.customer_id != order.customer_id:
+        raise OrderNotFound
+    if basket.number is not None:
+        raise OrderNotOpen(status=basket.status.value)
+    return basket
+
+
+async def show_recorded_sale(
+    uow: UnitOfWork, order: Order, sale: RecordedSale, *, at: datetime, warnings: Warnings | None
+) -> None:
+    """Do as `show_order`. Without an agreed fee, it raises as `add_shipping_terms` does."""
+    tenant = await uow.tenants.get(order.tenant_id)
+    deal = Deal(terms=sale.deal, subtotal=order.subtotal, proposed_at=at)
+    apply_deal(order, deal, reason=approval_reason(tenant.language), actor=sale.actor)
+    await note_carried_money(uow, order)
+
+    rule = replace(tenant.selling.shipping, pick_up=True)
+    terms = PriceTerms(tax=tenant.tax, deposit=DepositTerms(by_staff_only=True))
+    basket = await find_agreed_basket(uow, order, sale)
+    shown = basket if basket and basket.shown else None
+    if shown:
+        rule = replace(rule, free_from=shown.terms.free_from, service_fee=shown.terms.service_fee)
+        if shown.payment_method is order.payment_method:
+            terms = shown.terms
+
+    if shown and shown.delivery and _parcel(shown) == _parcel(order):
+        routed = shown.delivery
+        shipping = shown.terms
+    else:
+        routed, shipping = await _usual_shipping(uow, order, at=at, warnings=warnings)
+    assert order.delivery is not None
+    time = order.delivery.scheduled_for
+    quote = None if order.adjustments.shipping_fee else routed.quote
+    local_time = time and time.astimezone(ZoneInfo(tenant.timezone))
+    delivery = replace(order.delivery, quote=quote, scheduled_for=local_time)
+    order.carry_delivery(delivery.with_region_of(routed))
+
+    terms = replace(
+        terms,
+        sheets=order.terms.sheets,
+        shipping_fee=shipping.shipping_fee,
+        shipping_label="" if order.adjustments.shipping_fee else shipping.shipping_label,
+        ready=None if time else await ready_day_of(uow, order, at=order.created_at),
+    )
+    order.show(rule, at=at, terms=terms)
+
+
+def _parcel(order: Order) -> tuple[object, ...]:
+    """Return what the shipping fee depends on."""
+    assert order.delivery is not None
+    goods = {(line.id, line.quantity) for line in order.lines}
+    quote = order.delivery.quote
+    return goods, order.delivery.method, order.delivery.address, quote and quote.code
+
+
+async def _usual_shipping(
+    uow: UnitOfWork, order: Order, *, at: datetime, warnings: Warnings | None
+) -> tuple[Delivery, PriceTerms]:
+    """Find the route and the shop's own fee. Beside an agreed fee, they may stay unknown."""
+    assert order.delivery is not None
+    is_agreed = order.adjustments.shipping_fee is not None
+    trial = replace(
+        order,
+        delivery=replace(order.delivery, scheduled_for=None),
+        adjustments=replace(order.adjustments, shipping_fee=None),
+    )
+    found = [] if is_agreed or warnings is None else warnings
+    try:
+        terms = await add_shipping_terms(uow, trial, PriceTerms(), at=at, warnings=found)
+    except (Invalid, ShippingQuoteNeeded):
+        if not is_agreed:
+            raise
+        return order.delivery, PriceTerms()
+    return trial.delivery or order.delivery, terms

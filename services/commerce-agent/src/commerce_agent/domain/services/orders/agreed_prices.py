@@ -1,0 +1,60 @@
+"""Unit prices that staff agreed with a customer, in place of the catalogue's."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from commerce_agent.domain.entities.order import BadOrder, Order, OrderLine
+from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.services.catalogue.price_sheets import (
+    AgreedPrice,
+    PriceSheet,
+    at_catalogue_prices,
+)
+from commerce_agent.domain.value_objects.ids import LineId, ProductId
+from shared.kernel.money import Money
+
+
+def agree_prices(
+    order: Order,
+    named: Sequence[tuple[LineId, Money | None]],
+    products: Mapping[ProductId, Product],
+) -> None:
+    """Give a priced draft's lines the named unit prices, which then hold in corrections too.
+
+    Raises `BadOrder`, `CurrencyMismatch`.
+    """
+    order.require_currency(*(price for _, price in named))
+    wanted: dict[LineId, Money] = {}
+    for line_id, named_price in named:
+        price = order.line(line_id).unit_price if named_price is None else named_price
+        if price.amount < 0:
+            raise BadOrder("A price cannot be negative.")
+        if wanted.setdefault(line_id, price) != price:
+            raise BadOrder("The same item has two prices. Add a note to one of them.")
+    if all(wanted[line.id] == line.unit_price for line in order.catalogue_lines):
+        return
+
+    listed = at_catalogue_prices(order.catalogue_lines, order.terms.sheets)
+    special = {line.product_id for line in listed if wanted[line.id] != line.unit_price}
+    agreed = tuple(
+        _agreed_price(line, wanted[line.id], products[line.product_id])
+        for line in listed
+        if line.product_id in special
+    )
+    sheets = (replace(sheet, agreed=()) for sheet in order.terms.sheets)
+    order.price_from((*sheets, PriceSheet(regular={}, agreed=agreed)))
+
+
+def specially_priced(order: Order) -> list[tuple[OrderLine, Money]]:
+    """Return each line whose agreed price is not the catalogue's, with the catalogue's."""
+    listed = at_catalogue_prices(order.lines, order.terms.sheets)
+    pairs = zip(order.lines, listed, strict=True)
+    return [
+        (line, usual.unit_price) for line, usual in pairs if line.unit_price != usual.unit_price
+    ]
+
+
+def _agreed_price(line: OrderLine, unit_price: Money, product: Product) -> AgreedPrice:
+    regular = product.variant(line.variant_id).price
+    alike = frozenset(variant.id for variant in product.variants if variant.price == regular)
+    return AgreedPrice(line_id=line.id, variant_ids=alike, price=unit_price + line.surcharge * -1)
