@@ -19,6 +19,8 @@ from commerce_agent.infrastructure.custom_tools import HttpToolEndpoints
 from commerce_agent.infrastructure.llm.budgeted_model import BudgetedModel
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.llm.lost_reason import ask_lost_reason
+from commerce_agent.infrastructure.llm.proposals.reader import ModelChatReader
+from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
@@ -126,6 +128,13 @@ def open_shop(
                     servers,
                     reasons=partial(
                         ask_lost_reason, BudgetedModel(work.database, models, caller, is_spare=True)
+                    ),
+                    reader=ModelChatReader(
+                        database=work.database,
+                        settings=models,
+                        caller=caller,
+                        executors=agent.executors,
+                        products=SqlProductQueries(work.database),
                     ),
                     **(resources or {}),
                 ),

@@ -26,6 +26,7 @@ from commerce_agent.application.ports.knowledge import Embedder
 from commerce_agent.application.ports.model_health import ShopModels
 from commerce_agent.application.ports.payments.accounts import PaymentGateways
 from commerce_agent.application.ports.payments.receipt_reader import ReceiptReader
+from commerce_agent.application.ports.readings import ChatReader
 from commerce_agent.application.ports.turns.shop_agent import ShopAgent
 from commerce_agent.application.ports.webhooks import CallbackSender
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
@@ -71,6 +72,7 @@ from commerce_agent.application.services.payments.reconciliation_service import 
 )
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
+from commerce_agent.application.services.proposals.reading import ReadingService
 from commerce_agent.application.services.reports.lost_sales import ReasonReader
 from commerce_agent.application.services.shipments.status_sync import ShipmentSync
 from commerce_agent.application.services.tickets.ticket_service import TicketService
@@ -134,6 +136,7 @@ from commerce_agent.infrastructure.whatsapp_cloud import (
 from commerce_agent.interface.handlers.routes import (
     bank_line_routes,
     broadcast_routes,
+    reading_routes,
     shipment_routes,
     spare_routes,
     staff_routes,
@@ -203,7 +206,7 @@ async def build(
         conversations = ConversationService(
             partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
         )
-        receipts = reasons = ai_tests = models = None
+        receipts = reasons = ai_tests = models = reader = None
         if agent is None:
             built = await opened.enter_async_context(
                 _open_agent(
@@ -218,7 +221,7 @@ async def build(
                     couriers,
                 )
             )
-            agent, receipts, reasons, ai_tests, models = built
+            agent, receipts, reasons, ai_tests, models, reader = built
         yield assemble(
             settings,
             work,
@@ -235,6 +238,7 @@ async def build(
             reasons=reasons,
             ai_tests=ai_tests,
             models=models,
+            reader=reader,
         )
 
 
@@ -256,6 +260,7 @@ def assemble(
     reasons: ReasonReader | None = None,
     ai_tests: AiTestRunner | None = None,
     models: ShopModels | None = None,
+    reader: ChatReader | None = None,
 ) -> Container:
     """Wire the services and task routes from already opened resources."""
     database = work.database
@@ -301,10 +306,19 @@ def assemble(
     callbacks = CallbackService(
         SqlDeliveryRepository(database, keys), sender, CallLimiter(rng), rng
     )
+    readings = ReadingService(
+        uow=uow,
+        announcements=announcements,
+        orders=SqlOrderQueries(database),
+        reader=reader,
+        deadline=settings.conversation.turn_deadline_seconds,
+        public_url=settings.http.browser_url,
+    )
     model_check = ModelCheck(uow, announcements, models)
 
     routes = _staff_routes(settings, database, keys, sender)
     routes |= broadcast_routes(BroadcastRunner(uow, rng), join)
+    routes |= reading_routes(readings)
     routes |= bank_line_routes(bank_lines)
     routes |= shipment_routes(shipments, join)
     routes[INDEX_IMAGES_TASK] = Route(handle=matcher.handle, is_background=True)
@@ -424,11 +438,14 @@ async def _open_agent(
     guards: "ResilienceState | None",
     embedder: Embedder | None,
     couriers: CourierGateways,
-) -> AsyncIterator[tuple[ShopAgent, ReceiptReader, ReasonReader, AiTestRunner, ShopModels]]:
+) -> AsyncIterator[
+    tuple[ShopAgent, ReceiptReader, ReasonReader, AiTestRunner, ShopModels, ChatReader]
+]:
     from commerce_agent.infrastructure.ai_tests.player import AiTestPlayer
     from commerce_agent.infrastructure.llm.budgeted_model import BudgetedModel
     from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
     from commerce_agent.infrastructure.llm.lost_reason import ask_lost_reason
+    from commerce_agent.infrastructure.llm.proposals.reader import ModelChatReader
     from commerce_agent.infrastructure.llm.receipt_reader import ModelReceiptReader
     from commerce_agent.infrastructure.llm.shop_models import LiveShopModels
     from llm_worker.bootstrap import open_models
@@ -484,7 +501,16 @@ async def _open_agent(
         model = BudgetedModel(database, model_settings, models.caller)
         spare = BudgetedModel(database, model_settings, models.caller, is_spare=True)
         shop_models = LiveShopModels(database, model_settings, models.caller, models.circuits)
-        yield agent, ModelReceiptReader(model), partial(ask_lost_reason, spare), runner, shop_models
+        reader = ModelChatReader(
+            database=database,
+            settings=model_settings,
+            caller=models.caller,
+            executors=agent.executors,
+            products=SqlProductQueries(database),
+            media=media,
+        )
+        reasons = partial(ask_lost_reason, spare)
+        yield agent, ModelReceiptReader(model), reasons, runner, shop_models, reader
 
 
 def shop_agent(
@@ -497,7 +523,7 @@ def shop_agent(
     shipping: DeliveryService | None = None,
     media: MediaStore | None = None,
     tool_caller: CustomToolCaller | None = None,
-) -> ShopAgent:
+) -> ChatbotOrchestrator:
     """Build the agent and its tools. ``build_runner`` creates the loop that calls the model."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, database)
     checks = PaymentStatusSync(uow, gateways, StoredQrImages(media) if media else None)

@@ -68,6 +68,23 @@ def review_task(conversation_id: ConversationId) -> Task:
     return Task(queue=Queue.CRM_TASKS, kind=REVIEW_TASK, key=str(conversation_id), priority=-1)
 
 
+READING_TASK: Final = "conversation.reading"
+
+
+def reading_task(
+    conversation_id: ConversationId, at: datetime | None = None, *, must_reply: bool = False
+) -> Task:
+    """Build the task in which the agent reads a chat for proposals, now or at ``at``."""
+    return Task(
+        queue=Queue.CRM_TASKS,
+        kind=READING_TASK,
+        key=str(conversation_id),
+        payload={"must_reply": must_reply},
+        available_at=at,
+        priority=0 if must_reply else -1,
+    )
+
+
 MEDIA_TASK: Final = "message.file"
 REMOVAL_TASK: Final = "file.remove"
 TRANSCRIPTION_TASK: Final = "message.transcribe"

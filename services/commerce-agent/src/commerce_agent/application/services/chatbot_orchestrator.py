@@ -120,7 +120,8 @@ class ChatbotOrchestrator:
         self._hand_over = HandOverTools(conversations)
         self._custom = CustomToolExecutor(tool_caller) if tool_caller else _no_custom_tools
         self._knowledge = knowledge or KnowledgeTools()
-        self._runner = build_runner(self._register_tool_executors())
+        self.executors = self._register_tool_executors()
+        self._runner = build_runner(self.executors)
 
     async def run(self, turn: Turn, journal: Journal) -> AgentOutcome:
         """Answer a turn with the tenant's model or, as for jobs, one of its fallbacks.

@@ -1,7 +1,7 @@
 """Conversation entity: ownership, unanswered messages and failure state of one chat."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Final, TypedDict
 
 from commerce_agent.domain.entities.ticket import PLATFORM
@@ -201,6 +201,13 @@ class Conversation(Aggregate):
     def record_activity(self, sent_at: datetime) -> None:
         """Update ``last_message_at``, the list's sort key, for a message in either direction."""
         self.last_message_at = max(sent_at, self.last_message_at or sent_at)
+
+    def await_reading(self, *, at: datetime) -> None:
+        """Outdate its proposals. The time always changes, so that a running reading notices."""
+        self.reading_due_at = max(at, (self.reading_due_at or at) + timedelta.resolution)
+
+    def finish_reading(self) -> None:
+        self.reading_due_at = None
 
     def mark_reviewed(self) -> None:
         self.reviewed_at = self.last_message_at

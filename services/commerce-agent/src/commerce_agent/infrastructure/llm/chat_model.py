@@ -6,6 +6,8 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
+from langchain_core.messages import BaseMessage
+
 from commerce_agent.application.agent_tools.context import ToolOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     Journal,
@@ -60,7 +62,10 @@ class ChatModel:
         media: MediaStore | None,
         language: str,
         time_left: Callable[[], timedelta],
+        build: Callable[..., list[BaseMessage]] = build_messages,
     ) -> None:
+        """``build`` makes the prompt, from the arguments of `build_messages`."""
+        self._build = build
         self._turn = turn
         self._journal = journal
         self._llm = llm
@@ -129,7 +134,7 @@ class ChatModel:
         turn = self._turn
         steps = self._journal.steps
         build = partial(
-            build_messages, turn, steps, self._language, history=history, overview=overview
+            self._build, turn, steps, self._language, history=history, overview=overview
         )
         messages = build()
         size = estimated_tokens(message.text for message in messages)

@@ -128,7 +128,7 @@ def _turn(
     for number, exchange in enumerate(exchanges(steps)):
         if not exchange.is_superseded:
             yield from unsent
-            yield from _exchange(exchange, number, current)
+            yield from exchange_messages(exchange, number, current)
             unsent = []
         yield from (_customer_message(step, images) for step in exchange.heard)
     yield from unsent
@@ -156,7 +156,9 @@ def _with_image(
     return HumanMessage([{"type": "text", "text": f"{text}\n{IMAGE_NOTE}"}, image_block])
 
 
-def _exchange(exchange: Exchange, number: int, current: Sequence[Block]) -> Iterator[BaseMessage]:
+def exchange_messages(
+    exchange: Exchange, number: int, current: Sequence[Block]
+) -> Iterator[BaseMessage]:
     response = exchange.spoken
     ids = {request.id: _call_id(number, call) for call, request in enumerate(response.tool_calls)}
     requests = [_as_offered(request) for request in response.tool_calls]

@@ -156,7 +156,7 @@ class _AgentRun:
         self._monotonic = monotonic
         self._started_at = monotonic()
         self._is_too_long = False
-        self._language = _language(turn, journal)
+        self._language = reply_language(turn, journal)
         self._model = ChatModel(turn, journal, llm, caller, media, self._language, self._time_left)
         checker = CheckingModel(turn, journal, llm, caller)
         self._is_checked = checker.is_on()
@@ -295,7 +295,7 @@ class _AgentRun:
         return text
 
 
-def _language(turn: Turn, journal: Journal) -> str:
+def reply_language(turn: Turn, journal: Journal) -> str:
     current = [
         each.words for each in view.customer_messages(journal.steps) if not each.is_untranscribed
     ]

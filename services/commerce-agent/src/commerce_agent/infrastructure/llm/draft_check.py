@@ -28,6 +28,7 @@ from commerce_agent.domain.value_objects.custom_tool import PREFIX
 from commerce_agent.domain.value_objects.replies import NO_FACTS, Fact, FactKind, TurnFacts
 from commerce_agent.infrastructure.llm.checking_model import CheckingModel
 from commerce_agent.infrastructure.llm.draft_prompt import turn_messages
+from commerce_agent.infrastructure.llm.proposals.arguments import PROPOSE
 from commerce_agent.infrastructure.llm.small_catalogue import listed_facts
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.services.doubts import MAX_DOUBTS, Verdict, parse_verdict
@@ -169,7 +170,8 @@ class DraftCheck:
         blocks = self._turn.background.blocks
         # a passage and a custom tool's result have stricter rules, and their own facts
         done = (each for each in view.tool_result_steps(steps) if not each.known.knowledge)
-        given = (each for each in done if not each.request.name.startswith(PREFIX))
+        # the refusal of a proposal repeats the model's own words
+        given = (each for each in done if not each.request.name.startswith((PREFIX, PROPOSE)))
         facts = TurnFacts(
             shop=(
                 *(shop.name, shop.about, shop.address, shop.hours, *shop.policies),

@@ -81,12 +81,14 @@ MATCH_NOTE: Final = (
 )
 
 
-def instructions(shop: ShopInfo, language: str, products: str = "", knowledge: str = "") -> str:
+def instructions(
+    shop: ShopInfo, language: str, products: str = "", knowledge: str = "", rules: str = _RULES
+) -> str:
     """Build the system prompt: shop, default language, rules, small knowledge and catalogue.
 
     It is the same for every customer. The products come last, because they change most often.
     """
-    parts = ("\n".join(_shop(shop, language)), _RULES, knowledge, products)
+    parts = ("\n".join(_shop(shop, language)), rules, knowledge, products)
     return "\n\n".join(filter(None, parts))
 
 

@@ -1,7 +1,7 @@
 """Execute the model's tool calls and record their results in the journal."""
 
 import asyncio
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import replace
 from typing import Any, Final, TypeVar, cast
 
@@ -46,6 +46,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.replies import Question, TurnFacts
 from commerce_agent.infrastructure.llm.input_images import images_in_view
+from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.custom_tools import (
     MAX_CUSTOM_CALLS,
     custom_results,
@@ -62,6 +63,7 @@ from shared.persistence.database import Contended, DatabaseUnavailable
 log = structlog.get_logger()
 
 T = TypeVar("T")
+A = TypeVar("A", bound=ToolArguments)
 
 TOOL_TIMEOUT_SECONDS: Final = 50
 """Above three timeouts of a provider's client, and below a turn's default deadline."""
@@ -150,11 +152,14 @@ class ToolCalls:
     async def read(self, name: str) -> ToolOutcome:
         """Run an executor that only reads and is no tool, if there is one."""
         read = self._tools.executors.get(name)
-        request = ToolRequest(id=name, name=name, args={})
-        change = _EffectRecorder(self._journal, request, 0)
-        outcome = (read and await read(self._context(change))) or ToolOutcome(result="")
+        outcome = (read and await read(self.context_for(name))) or ToolOutcome(result="")
         self._handles.restore_new(outcome.handles)
         return outcome
+
+    def context_for(self, name: str) -> AgentContext:
+        """Return the context for code that reads, outside any call of the model."""
+        request = ToolRequest(id=name, name=name, args={})
+        return self._context(_EffectRecorder(self._journal, request, 0))
 
     @property
     def agreed(self) -> Question | None:
@@ -187,7 +192,9 @@ class ToolCalls:
             await self._journal.adopt(earlier.done, call=call)
             return
         except DomainError as error:
-            outcome = ToolOutcome(result=error_result(error.code, error.detail, **_data(error)))
+            outcome = ToolOutcome(
+                result=error_result(error.code, error.detail, **error_data(error))
+            )
         if outcome is None:
             assert change.step is not None
             await self._journal.adopt(change.step, call=call)
@@ -211,8 +218,7 @@ class ToolCalls:
             return await self._run_custom(custom, request, change)
         name, args = offered_call(request.name, request.args)
         tool = self._find(name)
-        _check_readable(request)
-        arguments = _parse_arguments(tool, args)
+        arguments = parse_arguments(arguments_of(tool), replace(request, args=args)).given()
         assert isinstance(tool, StructuredTool)
         assert tool.coroutine is not None
         returned = await tool.coroutine(self._context(change), **arguments)
@@ -365,7 +371,7 @@ def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
     )
 
 
-def _data(error: DomainError) -> dict[str, object]:
+def error_data(error: DomainError) -> dict[str, object]:
     """Return the error data that the model may see: plain values, no ids."""
     data = error.data | ({"note": _LIMIT_NOTE} if isinstance(error, BadQuantity) else {})
     return {name: value for name, value in data.items() if isinstance(value, str | int | list)}
@@ -376,9 +382,11 @@ def _check_readable(request: ToolRequest) -> None:
         raise BadArguments(f"The arguments could not be read: {request.problem}")
 
 
-def _parse_arguments(tool: BaseTool, args: Mapping[str, Any]) -> dict[str, object]:
+def parse_arguments(schema: type[A], request: ToolRequest) -> A:
+    """Validate a call's decoded arguments. Raises `BadArguments`."""
+    _check_readable(request)
     try:
-        return arguments_of(tool).model_validate(dict(args)).given()
+        return schema.model_validate(dict(request.args))
     except ValidationError as error:
         raise BadArguments(_describe_errors(error)) from error
 

@@ -25,6 +25,7 @@ from commerce_agent.application.ports.payments.stores import (
     ReconciliationStore,
     UnmatchedProofStore,
 )
+from commerce_agent.application.ports.readings import TranscriptStore
 from commerce_agent.application.ports.restore_review import RestoreReviewStore
 from commerce_agent.application.ports.turns.shop_agent import (
     Effect,
@@ -138,6 +139,7 @@ from commerce_agent.infrastructure.persistence.payments.repository import (
 )
 from commerce_agent.infrastructure.persistence.price_lists import SqlPriceListRepository
 from commerce_agent.infrastructure.persistence.proposals.repository import SqlProposalRepository
+from commerce_agent.infrastructure.persistence.proposals.transcripts import SqlTranscriptStore
 from commerce_agent.infrastructure.persistence.returns.repository import SqlReturnRepository
 from commerce_agent.infrastructure.persistence.shipments import SqlShipmentRepository
 from commerce_agent.infrastructure.persistence.tenants.members import SqlMemberRepository
@@ -233,6 +235,7 @@ class SqlUnitOfWork:
         SqlNotificationTemplateStore
     )
     turns: LazyStore[TurnStore] = tenant_store(SqlTurnStore)
+    transcripts: LazyStore[TranscriptStore] = tenant_store(SqlTranscriptStore)
     turn_snapshots: LazyStore[TurnSnapshotReader] = tenant_store(SqlTurnSnapshotReader)
     inbox: LazyStore[Inbox] = LazyStore(lambda unit: SqlInbox(unit.tx))
     intake: LazyStore[Intake] = LazyStore(_intake)

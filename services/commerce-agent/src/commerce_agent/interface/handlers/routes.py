@@ -27,6 +27,7 @@ from commerce_agent.application.services.payments.reconciliation_service import 
 )
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
+from commerce_agent.application.services.proposals.reading import ReadingService
 from commerce_agent.application.services.shipments.status_sync import ShipmentSync
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.turn_service import TurnService
@@ -136,6 +137,13 @@ def broadcast_routes(runner: BroadcastRunner, join: Join) -> dict[str, Route]:
 def shipment_routes(sync: ShipmentSync, join: Join) -> dict[str, Route]:
     """Build the route of the task that books, cancels and checks a shipment."""
     return {tasks.SHIPMENT_TASK: _route(sync, join)}
+
+
+def reading_routes(readings: ReadingService) -> dict[str, Route]:
+    """Build the route of the task that reads a chat for proposals."""
+    deadline = readings.deadline + _TURN_MARGIN
+    route = Route(handle=readings.handle, deadline=deadline, is_background=True, max_at_once=8)
+    return {tasks.READING_TASK: route}
 
 
 def bank_line_routes(lines: BankLineService) -> dict[str, Route]:

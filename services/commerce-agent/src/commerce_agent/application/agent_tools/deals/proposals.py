@@ -68,13 +68,7 @@ class DealTools:
 
         Raises `NoStaffDeal`, `DealDecided`, `NoOrder`, `BadDeal`.
         """
-        # Models send a zero for an argument that they mean to leave out.
-        terms = DealTerms(
-            discount=_money(context, discount or None),
-            percent=percent or None,
-            goods_total=_money(context, goods_total or None),
-            shipping_fee=_money(context, shipping_fee),
-        )
+        terms = deal_terms(context, discount, percent, goods_total, shipping_fee)
         try:
             basket = await self.customer_orders.find(context, None, OrderStatus.DRAFT)
         except NoOrder as error:
@@ -161,7 +155,24 @@ def _require_ground(context: AgentContext, basket: Order, source: str | None) ->
         raise DealDecided
 
 
-def _money(context: AgentContext, major_units: int | None) -> Money | None:
+def deal_terms(
+    context: AgentContext,
+    discount: int | None,
+    percent: int | None,
+    goods_total: int | None,
+    shipping_fee: int | None,
+) -> DealTerms:
+    """Read a model's amounts, in major units. Raises `BadDeal`."""
+    # Models send a zero for an argument that they mean to leave out.
+    return DealTerms(
+        discount=to_money(context, discount or None),
+        percent=percent or None,
+        goods_total=to_money(context, goods_total or None),
+        shipping_fee=to_money(context, shipping_fee),
+    )
+
+
+def to_money(context: AgentContext, major_units: int | None) -> Money | None:
     if major_units is None:
         return None
     return Money(major_units * 10 ** minor_digits(context.currency), context.currency)

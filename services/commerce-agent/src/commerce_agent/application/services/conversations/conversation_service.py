@@ -16,6 +16,7 @@ from commerce_agent.application.services.conversations.hand_over import (
     return_conversation,
     schedule_return_to_ai,
 )
+from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.notifications.send import (
@@ -278,6 +279,7 @@ async def queue_staff_reply(
         conversation, parts, kind=SendKind.STAFF, reply_id=reply_id, author=actor, reply_to=reply_to
     )
     await record_first_reply(uow, conversation, actor=actor, at=at)
+    await schedule_reading(uow, conversation, at=at, by_staff=True)
     uow.tx.record(
         StaffReplied(
             tenant_id=conversation.tenant_id,

@@ -13,6 +13,7 @@ from commerce_agent.application.ports.conversations.message_store import (
 from commerce_agent.application.ports.inbound import ReceivedEvent
 from commerce_agent.application.services.conversations.ai_modes import follow_mode
 from commerce_agent.application.services.conversations.out_of_hours import send_out_of_hours_reply
+from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.services.conversations.ticket_replies import reopen_resolved_tickets
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import correct_early_auto_replies
@@ -220,6 +221,7 @@ class CustomerMessageIngestor:
         await apply_keywords(uow, conversation, customer, message, keywords, now=now)
         is_revoked = await apply_early_events(uow, conversation, message_id, event.native_id, early)
         await self._update_conversation(uow, incoming, message, is_revoked=is_revoked)
+        await schedule_reading(uow, conversation, at=now)
         uow.tx.record(
             MessageReceived(
                 tenant_id=conversation.tenant_id,

@@ -13,6 +13,7 @@ from commerce_agent.application.ports.inbound import (
     OutOfOrderKind,
     ReceivedEvent,
 )
+from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.services.inbound.customer_edits import CustomerEdit
 from commerce_agent.application.services.inbound.out_of_order_events import (
     reaction_from_json,
@@ -227,6 +228,7 @@ async def _store_out_of_order(
 async def _record_change(
     uow: UnitOfWork, conversation: Conversation, change: str, native_id: str, at: datetime
 ) -> IngestResult:
+    await schedule_reading(uow, conversation, at=at)
     uow.tx.record(
         MessageChanged(
             tenant_id=conversation.tenant_id,

@@ -14,6 +14,7 @@ from commerce_agent.application.ports.inbound import ReceivedEvent
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
 from commerce_agent.application.services.conversations.hand_over import schedule_return_to_ai
+from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import recognise_auto_reply
@@ -161,6 +162,8 @@ class OutgoingMessageIngestor:
         conversation.record_activity(sent_at)
         if not marks and not recovered:
             await self._handle_typed_reply(uow, conversation, message_id, sent_at, now)
+        if not marks:
+            await schedule_reading(uow, conversation, at=now, by_staff=True)
         uow.tx.record(
             MessageReceived(
                 tenant_id=conversation.tenant_id,

@@ -42,10 +42,11 @@ async def leave_to_staff(
 
     conversation.pause_for_model(cause=error.cause, at=now)
     await announce_staff(uow, conversation, is_repeat=not is_new_incident)
-    await _record_outage(uow, fault, error)
+    await record_outage(uow, fault, error)
 
 
-async def _record_outage(uow: UnitOfWork, fault: ModelFault, error: AgentMisconfigured) -> None:
+async def record_outage(uow: UnitOfWork, fault: ModelFault, error: AgentMisconfigured) -> None:
+    """Mark the chat model as failing, which alerts the owner. The caller commits."""
     now = await uow.now()
     health = await uow.model_health.get(ModelRole.CHAT)
     is_new = not health.is_outage

@@ -109,11 +109,10 @@ async def read_turn(
         read=tuple(message.message_id for message in messages),
         entries=visible,
         next_step=step_after(journal.entries),
-        turn=_build_turn(
+        turn=build_turn(
             conversation,
             scene,
             journal.turn_id,
-            lease,
             remembered.history,
             open_question=answered_question(scene.questions, messages),
             left=left,
@@ -134,7 +133,7 @@ async def _journal_new_messages(
     latest = {
         e.body.message_id: e.body.text for e in entries if isinstance(e.body, CustomerMessageStep)
     }
-    steps = _message_steps(snapshot)
+    steps = message_steps(snapshot)
     fresh = [each for each in steps if latest.get(each.message_id) != each.text]
     discards = turn.discards
     if not fresh:
@@ -154,7 +153,7 @@ async def _journal_new_messages(
 
 
 async def _begin(uow: UnitOfWork, snapshot: TurnSnapshot, lease: Lease) -> _Journal:
-    entries = _numbered(_message_steps(snapshot), first=0)
+    entries = _numbered(message_steps(snapshot), first=0)
     turn = await uow.turns.begin(
         lease.conversation_id,
         llm_config_name=snapshot.tenant.llm_config_name,
@@ -172,7 +171,7 @@ def _numbered(
     ]
 
 
-def _message_steps(snapshot: TurnSnapshot) -> list[CustomerMessageStep]:
+def message_steps(snapshot: TurnSnapshot) -> list[CustomerMessageStep]:
     return [_message_step(_as_cart(each, snapshot.tenant)) for each in snapshot.waiting]
 
 
@@ -248,17 +247,17 @@ def current_history(snapshot: TurnSnapshot, cached: CachedHistory | None) -> Cac
     return CachedHistory(snapshot.stamp, snapshot.history)
 
 
-def _build_turn(
+def build_turn(
     conversation: Conversation,
     snapshot: TurnSnapshot,
     turn_id: TurnId,
-    lease: Lease,
     history: tuple[HistoryMessage, ...],
     *,
     open_question: OpenQuestion | None,
     left: timedelta,
     public_url: str,
 ) -> Turn:
+    """Collect what the agent knows of a conversation, which the caller has locked."""
     staff_times = [message.at for message in history if message.by == "staff"]
     since_staff = [sent for sent in snapshot.questions if all(at < sent.at for at in staff_times)]
     return Turn(
@@ -267,7 +266,7 @@ def _build_turn(
         channel_id=conversation.channel_id,
         conversation_id=conversation.id,
         customer_id=conversation.customer_id,
-        lease_epoch=lease.epoch,
+        lease_epoch=conversation.lease_epoch,
         owner_epoch=conversation.owner_epoch,
         llm_config_name=snapshot.tenant.llm_config_name,
         state=conversation.state,

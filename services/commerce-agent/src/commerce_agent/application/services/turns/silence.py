@@ -47,13 +47,13 @@ def _veto(context: AgentContext) -> str | None:
     asked = context.asked
     if context.open_question or (asked and not has_lapsed(asked, context.history, context.now)):
         return "A question to the customer is open."
-    if not all(map(_is_plain, context.heard)):
+    if not all(map(is_plain, context.heard)):
         return "They sent more than words, such as a file that may be a receipt."
     if context.requested_tools - _UNNOTICED_TOOLS:
         return "They must hear what your other calls did."
     return None
 
 
-def _is_plain(message: CustomerMessageStep) -> bool:
+def is_plain(message: CustomerMessageStep) -> bool:
     """Check that a message has nothing but the text that the checking model gets."""
     return message.content_type in _READABLE_TYPES and not (message.picture or message.choice_id)

@@ -12,7 +12,7 @@ from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, WithReply
 from shared.kernel import limits
 
-_Amount = Annotated[int | None, Field(ge=0, le=MAX_AMOUNT)]
+Amount = Annotated[int | None, Field(ge=0, le=MAX_AMOUNT)]
 _SOURCE = "The exact words of the shop's text that promise it, if any"
 _SEND_IMAGE = "Attach the best match's image (a size chart, a menu) if the customer needs to see it"
 
@@ -22,11 +22,14 @@ class SearchKnowledge(ToolArguments):
     send_image: Annotated[bool | None, Field(description=_SEND_IMAGE)] = None
 
 
-class Deal(ToolArguments):
-    discount: _Amount = None
+class DealAmounts(ToolArguments):
+    discount: Amount = None
     percent: Annotated[int | None, Field(ge=0, le=100)] = None
-    goods_total: Annotated[_Amount, Field(description="For all items, without shipping")] = None
-    shipping_fee: Annotated[_Amount, Field(description="0 if free")] = None
+    goods_total: Annotated[Amount, Field(description="For all items, without shipping")] = None
+    shipping_fee: Annotated[Amount, Field(description="0 if free")] = None
+
+
+class Deal(DealAmounts):
     source: Annotated[
         str | None, Field(max_length=limits.AGENT_TICKET_TEXT, description=_SOURCE)
     ] = None

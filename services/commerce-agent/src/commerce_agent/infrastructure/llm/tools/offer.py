@@ -4,7 +4,7 @@ Every model call pays for their schemas, so the offer leaves out whatever the sh
 the same for all of a shop's customers, so that a provider caches it once.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final, Self
 
@@ -40,9 +40,11 @@ class ToolSettings:
         )
 
 
-def offered(schemas: Sequence[dict[str, Any]], shape: ToolSettings) -> list[dict[str, Any]]:
+def offered(
+    schemas: Sequence[dict[str, Any]], shape: ToolSettings, without: Iterable[str] = ()
+) -> list[dict[str, Any]]:
     """Reduce the schemas to what a shop can use, with its own choices as enums."""
-    unused = set(_unused(shape))
+    unused = {*_unused(shape), *without}
     choices = _choices(shape)
     return [
         {**schema, "function": _narrowed(schema["function"], unused, choices)}

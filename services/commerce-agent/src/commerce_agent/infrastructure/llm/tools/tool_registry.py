@@ -82,7 +82,7 @@ class ToolRegistry:
             for ordered in (False, True)
         }
         every = {name: tool for tools in self._offered.values() for name, tool in tools.items()}
-        self.all_schemas = _schemas(every.values())
+        self.all_schemas = compact_schemas(every.values())
         """The schemas of all tools, before they are reduced to what a shop can use."""
         functions = (schema["function"] for schema in self.all_schemas)
         self._parameters = {function["name"]: function["parameters"] for function in functions}
@@ -102,7 +102,7 @@ class ToolRegistry:
 
     def schemas(self, state: ConversationState, ordered: bool = False) -> list[dict[str, Any]]:
         """Build the schemas of the tools that may run in this state."""
-        return _schemas(self._offered[state, ordered].values())
+        return compact_schemas(self._offered[state, ordered].values())
 
     def explain_missing(self, name: str, state: ConversationState, ordered: bool = False) -> str:
         """Tell the model why `find` has no such tool, and what to do instead."""
@@ -151,7 +151,7 @@ _VALIDATION_KEYWORDS = frozenset(
 )
 
 
-def _schemas(tools: Iterable[BaseTool]) -> list[dict[str, Any]]:
+def compact_schemas(tools: Iterable[BaseTool | type[ToolArguments]]) -> list[dict[str, Any]]:
     """Build compact tool schemas, without the constraints that are validated on each call."""
     schemas = [convert_to_openai_tool(tool) for tool in tools]
     for function in (each["function"] for each in schemas):

@@ -1,0 +1,85 @@
+"""Ports of a reading, in which the agent reads a chat that staff answer and makes proposals."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Protocol
+from uuid import UUID
+
+from commerce_agent.application.ports.turns.shop_agent import CustomerMessageStep, Turn
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.proposals.content import ProposalContent
+from commerce_agent.domain.entities.proposals.proposal import Proposal
+from commerce_agent.domain.services.proposals.transcript import TranscriptLine
+from commerce_agent.domain.value_objects.ids import ProposalId
+from shared.kernel.errors import Conflict
+from shared.kernel.ids import ConversationId, new_id
+
+
+class ReadingFailed(Conflict):
+    code = "reading_failed"
+    message = "The AI model gave no usable result for this chat."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChatToRead:
+    """The input of a reading."""
+
+    turn: Turn
+    """The facts that the agent has when it answers. This turn is never stored."""
+    unanswered: Sequence[CustomerMessageStep]
+    transcript: Sequence[TranscriptLine]
+    proposals: Sequence[Proposal]
+    """The orders and payments that are open, or that staff have dealt with."""
+    orders: Sequence[Order] = ()
+    """The customer's latest recorded orders."""
+    basket: Order | None = None
+    """The basket whose recap awaits a yes."""
+    may_reply: bool = False
+    must_reply: bool = False
+
+    def proposal(self, content: ProposalContent, quoted_ids: Sequence[UUID]) -> Proposal:
+        """Make a proposal for this chat."""
+        return Proposal(
+            id=ProposalId(new_id()),
+            tenant_id=self.turn.tenant_id,
+            conversation_id=self.turn.conversation_id,
+            content=content,
+            quoted_ids=tuple(quoted_ids),
+            created_at=self.turn.now,
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Reading:
+    """The result of a reading. An open proposal that it does not name still holds."""
+
+    proposals: Sequence[Proposal] = ()
+    withdrawn: Mapping[UUID, ProposalId | None] = field(default_factory=dict)
+    """The proposals that no longer hold, each with the one that takes its place."""
+    needs_no_reply: bool = False
+
+
+class ChatReader(Protocol):
+    """Reads a chat with the shop's model. It changes nothing but the shop's usage."""
+
+    async def read(self, chat: ChatToRead) -> Reading | None:
+        """Return ``None`` if the shop has no real model.
+
+        Raises:
+            AgentUnavailable: no model can answer now, or the budget is spent.
+            ReadingFailed: the model refuses, or never comes to a result.
+        """
+        ...
+
+
+class TranscriptStore(Protocol):
+    async def read(
+        self, conversation_id: ConversationId, *, since: datetime, limit: int
+    ) -> Sequence[TranscriptLine]:
+        """Return a chat's latest messages, oldest first."""
+        ...
+
+    async def ids_to_read(self) -> Sequence[ConversationId]:
+        """List the chats that have messages which the agent has not read."""
+        ...

@@ -1,0 +1,252 @@
+"""The task that reads a quiet chat and renews its proposals.
+
+The model is called outside any transaction. Its result is stored only if neither the chat nor its
+open proposals have changed meanwhile.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+from typing import Final
+from uuid import UUID
+
+from commerce_agent.application.ports.conversations.message_store import MessageResolution
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
+from commerce_agent.application.ports.readings import ChatReader, ChatToRead, Reading
+from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, AgentUnavailable
+from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.services.inbound.stop_requests import settle_waiting
+from commerce_agent.application.services.model_health.outage import record_outage
+from commerce_agent.application.services.proposals.recaps import (
+    is_of_recap,
+    propose_recap,
+    with_later_messages,
+)
+from commerce_agent.application.services.turns.context import (
+    MAX_HISTORY_MESSAGES,
+    build_turn,
+    message_steps,
+)
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.model_health import FAULTS_BY_CODE
+from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedPayment
+from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.services.ai_modes import may_model_read
+from commerce_agent.domain.services.proposals.evidence import has_changed_quote
+from commerce_agent.domain.services.proposals.transcript import TranscriptLine
+from commerce_agent.domain.value_objects.ai_mode import AiMode
+from commerce_agent.domain.value_objects.conversation_state import Owner
+from commerce_agent.domain.value_objects.ids import OrderId, TurnId
+from shared.kernel.ids import ConversationId, new_id
+from shared.messaging.port import Claim, Postpone
+
+_WINDOW: Final = timedelta(days=8)
+"""How far a reading looks back from the chat's last message, and how long it is put off."""
+_MAX_LINES: Final = 80
+_MAX_ORDERS: Final = 20
+_RETRY_DELAY: Final = timedelta(minutes=5)
+
+
+@dataclass(frozen=True, slots=True)
+class _ChatVersion:
+    """What must be unchanged when a reading is stored."""
+
+    reading_due_at: datetime | None
+    open_ids: frozenset[UUID]
+
+    @classmethod
+    def of(cls, conversation: Conversation, proposals: Sequence[Proposal]) -> "_ChatVersion":
+        open_ids = frozenset(proposal.id for proposal in proposals if proposal.is_open)
+        return cls(conversation.reading_due_at, open_ids)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReadingService:
+    """Handles ``conversation.reading``. It sends nothing, and changes no order or payment."""
+
+    uow: UnitOfWorkFactory
+    announcements: ChangeNotifier
+    orders: OrderQueries
+    reader: ChatReader | None
+    deadline: timedelta
+    public_url: str = ""
+
+    async def handle(self, claim: Claim) -> None:
+        """Read the chat of a task.
+
+        Raises:
+            Postpone: the AI is paused, or may not or cannot read at the moment.
+            ReadingFailed: the task becomes a dead letter, and the chat stays unread.
+        """
+        async with self.uow(claim.tenant_id) as uow:
+            conversation = await uow.conversations.find(ConversationId(UUID(claim.key)))
+            if conversation is None or not await _should_read(uow, conversation):
+                uow.tx.finish_with_commit(claim)
+                await uow.commit()
+                return
+            chat, version = await self._load(uow, conversation, claim)
+        page = await self.orders.list(
+            claim.tenant_id, customer_id=conversation.customer_id, limit=_MAX_ORDERS
+        )
+        chat = replace(chat, orders=[order for order in page.data if order.number])
+
+        try:
+            reading = await self.reader.read(chat) if self.reader else None
+        except AgentUnavailable as error:
+            await self._report(claim, error)
+            if any(map(is_of_recap, _open(chat))):
+                await self._store(chat, version, None, claim=None)
+            raise Postpone(_RETRY_DELAY) from error
+        await self._store(chat, version, reading, claim=claim)
+
+    async def _load(
+        self, uow: UnitOfWork, conversation: Conversation, claim: Claim
+    ) -> tuple[ChatToRead, _ChatVersion]:
+        snapshot = await uow.turn_snapshots.read(
+            conversation, known_stamp=None, history=MAX_HISTORY_MESSAGES
+        )
+        since = (conversation.last_message_at or snapshot.now) - _WINDOW
+        transcript = await uow.transcripts.read(conversation.id, since=since, limit=_MAX_LINES)
+        proposals = await uow.proposals.of_conversation(conversation.id, closed_since=since)
+        turn = build_turn(
+            conversation,
+            snapshot,
+            TurnId(new_id()),
+            snapshot.history or (),
+            open_question=None,
+            left=self.deadline,
+            public_url=self.public_url,
+        )
+        is_with_staff = conversation.owner is not Owner.AI
+        must_reply = bool(claim.payload.get("must_reply"))
+        chat = ChatToRead(
+            turn=turn,
+            unanswered=message_steps(snapshot),
+            transcript=transcript,
+            proposals=_still_counting(proposals, transcript),
+            basket=await uow.orders.find(turn.asked.question.order_id) if turn.asked else None,
+            may_reply=must_reply or (is_with_staff and bool(snapshot.waiting)),
+            must_reply=must_reply,
+        )
+        if is_with_staff and (agreed := propose_recap(chat, proposals)):
+            chat = replace(chat, proposals=[*chat.proposals, agreed])
+        return chat, _ChatVersion.of(conversation, proposals)
+
+    async def _report(self, claim: Claim, error: AgentUnavailable) -> None:
+        """Tell the owner of a lasting fault, since an assisting shop has no turn that would."""
+        if isinstance(error, AgentMisconfigured) and (fault := FAULTS_BY_CODE.get(error.cause)):
+            async with self.uow(claim.tenant_id) as uow:
+                await record_outage(uow, fault, error)
+                await uow.commit()
+
+    async def _store(
+        self,
+        chat: ChatToRead,
+        version: _ChatVersion,
+        reading: Reading | None,
+        *,
+        claim: Claim | None,
+    ) -> None:
+        """Store a reading, or what holds without one, and finish the claim. Raises `Postpone`."""
+        turn = chat.turn
+        async with self.uow(turn.tenant_id) as uow:
+            conversation = await uow.conversations.find(turn.conversation_id)
+            if conversation is not None and await _should_read(uow, conversation):
+                stored = await uow.proposals.of_conversation(conversation.id)
+                if _ChatVersion.of(conversation, stored) == version:
+                    await _renew(uow, conversation, chat, stored, reading)
+                elif conversation.reading_due_at == version.reading_due_at:
+                    raise Postpone(timedelta(0))  # only a message enqueues the task again
+            if claim is not None:
+                uow.tx.finish_with_commit(claim)
+            await uow.commit()
+        await self.announcements.conversation_changed(turn.tenant_id, turn.conversation_id)
+
+
+async def _should_read(uow: UnitOfWork, conversation: Conversation) -> bool:
+    """Check that the chat is to be read. Raises `Postpone` if that has to wait.
+
+    If it is not, its orders and payments stay outdated, and staff can still edit them.
+    """
+    tenant = await uow.tenants.get(conversation.tenant_id)
+    channel = await uow.channels.get(conversation.channel_id)
+    customer = await uow.customers.get(conversation.customer_id)
+    now = await uow.now()
+    is_too_old = now - (conversation.reading_due_at or now) > _WINDOW
+    if tenant.proposals_off or customer.ai_mode is AiMode.PRIVATE or is_too_old:
+        proposals = await uow.proposals.of_conversation(conversation.id)
+        for proposal in proposals:
+            if proposal.content.kind is ProposalKind.REPLY:
+                proposal.close(ProposalStatus.WITHDRAWN, at=now)
+        if not any(proposal.is_open for proposal in proposals):
+            conversation.finish_reading()
+        return False
+    if tenant.ai_paused_at or not tenant.is_active or not may_model_read(channel, customer):
+        raise Postpone(_RETRY_DELAY)
+    return True
+
+
+def _still_counting(
+    proposals: Sequence[Proposal], transcript: Sequence[TranscriptLine]
+) -> list[Proposal]:
+    """Return the earlier orders and payments, without those that have to be proposed anew."""
+    changed = {
+        each.id for each in proposals if each.is_open and has_changed_quote(each, transcript)
+    }
+    counting = []
+    for proposal in proposals:
+        content = proposal.content
+        if content.kind is ProposalKind.REPLY or proposal.status is ProposalStatus.WITHDRAWN:
+            continue
+        has_changed_order = isinstance(content, ProposedPayment) and content.order_id in changed
+        if not (proposal.id in changed or has_changed_order):
+            counting.append(proposal)
+    return counting
+
+
+def _open(chat: ChatToRead) -> list[Proposal]:
+    return [proposal for proposal in chat.proposals if proposal.is_open]
+
+
+async def _renew(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    chat: ChatToRead,
+    stored: Sequence[Proposal],
+    reading: Reading | None,
+) -> None:
+    if reading is not None:
+        current = list(_after(reading, chat))
+    elif all(map(is_of_recap, _open(chat))):
+        current = [with_later_messages(proposal, chat) for proposal in _open(chat)]
+    else:
+        return  # what a model has proposed stays outdated until a model has read on
+
+    stored_ids = {proposal.id for proposal in stored}
+    current_ids = {proposal.id for proposal in current}
+    # A recap's proposal is stored even if the model drops it at once, so that it is made only once.
+    added = {each.id: each for each in (*_open(chat), *current) if each.id not in stored_ids}
+    for proposal in added.values():
+        uow.proposals.add(proposal)
+    for proposal in (*stored, *added.values()):
+        if proposal.id not in current_ids:
+            proposal.close(ProposalStatus.WITHDRAWN, at=chat.turn.now)
+    conversation.finish_reading()
+
+    if reading is not None and reading.needs_no_reply and conversation.owner is not Owner.AI:
+        await uow.messages.settle(conversation.id, MessageResolution.NOTHING_TO_ANSWER)
+        await settle_waiting(uow, conversation)
+
+
+def _after(reading: Reading, chat: ChatToRead) -> Iterator[Proposal]:
+    """Yield the proposals that hold after a reading. A payment follows its order, or ends."""
+    kept = [proposal for proposal in _open(chat) if proposal.id not in reading.withdrawn]
+    proposals = [*kept, *reading.proposals]
+    known_ids = {proposal.id for proposal in proposals} | {order.id for order in chat.orders}
+    for proposal in proposals:
+        content = proposal.content
+        if not isinstance(content, ProposedPayment) or content.order_id in known_ids:
+            yield proposal
+        elif successor := reading.withdrawn.get(content.order_id):
+            yield chat.proposal(replace(content, order_id=OrderId(successor)), proposal.quoted_ids)

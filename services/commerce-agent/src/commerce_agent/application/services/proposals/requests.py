@@ -1,0 +1,77 @@
+"""Staff's requests to read chats now, without waiting until they are quiet."""
+
+import asyncio
+from dataclasses import dataclass
+from typing import Final
+
+from commerce_agent.application.tasks import reading_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.proposals.content import ProposedReply
+from commerce_agent.domain.services.ai_modes import chat_mode, may_model_read
+from shared.kernel.errors import Conflict
+from shared.kernel.ids import ConversationId, TenantId
+
+_POLL_SECONDS: Final = 0.5
+
+
+class NoReplyProposed(Conflict):
+    code = "no_reply_proposed"
+    message = "The AI found no reply that your products and texts back. Write this one yourself."
+
+
+@dataclass(frozen=True, slots=True)
+class ReadingRequests:
+    uow: UnitOfWorkFactory
+
+    async def read_now(
+        self, tenant_id: TenantId, conversation_id: ConversationId | None = None
+    ) -> None:
+        """Have one chat or all chats read, if they have new messages."""
+        async with self.uow(tenant_id) as uow:
+            for due_id in await uow.transcripts.ids_to_read():
+                if conversation_id in (None, due_id):
+                    await uow.tx.enqueue(reading_task(due_id))
+            await uow.commit()
+
+    async def reply(self, tenant_id: TenantId, conversation_id: ConversationId) -> str | None:
+        """Return the proposed reply, or ``None`` if the chat gets no proposals.
+
+        If there is none yet, it waits for a reading. The caller sets the timeout.
+
+        Raises `ConversationNotFound`, `NoReplyProposed`.
+        """
+        async with self.uow(tenant_id) as uow:
+            conversation = await uow.conversations.get(conversation_id)
+            if not await _gets_proposals(uow, conversation):
+                return None
+            if text := await _current_reply(uow, conversation):
+                return text
+            conversation.await_reading(at=await uow.now())
+            await uow.tx.enqueue(reading_task(conversation_id, must_reply=True))
+            await uow.commit()
+
+        while conversation.reading_due_at is not None:
+            await asyncio.sleep(_POLL_SECONDS)
+            async with self.uow(tenant_id) as uow:
+                conversation = await uow.conversations.get(conversation_id)
+                text = await _current_reply(uow, conversation)
+        if not text:
+            raise NoReplyProposed
+        return text
+
+
+async def _gets_proposals(uow: UnitOfWork, conversation: Conversation) -> bool:
+    tenant = await uow.tenants.get(conversation.tenant_id)
+    channel = await uow.channels.get(conversation.channel_id)
+    customer = await uow.customers.get(conversation.customer_id)
+    if tenant.proposals_off or tenant.ai_paused_at:
+        return False
+    return chat_mode(channel, customer) is not None and may_model_read(channel, customer)
+
+
+async def _current_reply(uow: UnitOfWork, conversation: Conversation) -> str:
+    if conversation.reading_due_at is not None:
+        return ""
+    contents = (each.content for each in await uow.proposals.of_conversation(conversation.id))
+    return next((each.text for each in contents if isinstance(each, ProposedReply)), "")

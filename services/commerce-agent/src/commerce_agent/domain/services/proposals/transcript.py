@@ -1,0 +1,29 @@
+"""A chat as the agent reads it for proposals."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+from uuid import UUID
+
+from commerce_agent.domain.value_objects.delivery import Location
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TranscriptLine:
+    """A message or a reaction of either side."""
+
+    id: UUID
+    by: Literal["customer", "staff", "automatic"]
+    """``automatic`` is the AI, a notification, a program or the phone's greeting."""
+    text: str
+    at: datetime
+    quote: str = ""
+    """A description of the message that it replies or reacts to."""
+    choice_id: str | None = None
+    location: Location | None = None
+    has_file: bool = False
+    is_earlier: bool = False
+    """True if it is from before the number was linked."""
+    is_deleted: bool = False
+    changed_at: datetime | None = None
+    """When it was last edited or deleted."""

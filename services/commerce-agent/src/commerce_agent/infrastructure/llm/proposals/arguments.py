@@ -1,0 +1,59 @@
+"""The arguments of the tool that ends a reading. Descriptions are prompt text."""
+
+from typing import Annotated, Final, Literal
+
+from pydantic import ConfigDict, Field
+
+from commerce_agent.infrastructure.llm.tools.arguments import Handle, ToolArguments
+from commerce_agent.infrastructure.llm.tools.knowledge_tools import Amount, DealAmounts
+from shared.kernel import limits
+
+PROPOSE: Final = "propose"
+
+_Messages = Annotated[list[int], Field(min_length=1, max_length=40)]
+_Time = Annotated[str | None, Field(description="YYYY-MM-DD HH:MM, or only the day")]
+
+
+class ItemArguments(ToolArguments):
+    product: Handle | None = None
+    name: Annotated[str, Field(max_length=limits.NAME, description="If it is no product")] = ""
+    quantity: Annotated[int, Field(ge=1, le=100_000)]
+    options: Annotated[list[str], Field(max_length=20)] = []
+    note: Annotated[str, Field(max_length=limits.LINE_NOTE)] = ""
+    price: Annotated[Amount, Field(description="Of one, with its options; 0 for a gift")] = None
+
+
+class OrderArguments(DealAmounts):
+    messages: _Messages
+    items: Annotated[list[ItemArguments], Field(min_length=1, max_length=50)]
+    delivery: Literal["pick_up", "shipping", "last_address"] = "pick_up"
+    address: Annotated[str, Field(max_length=limits.ADDRESS)] = ""
+    time: _Time = None
+    total: Annotated[Amount, Field(description="If staff named it, with shipping")] = None
+    voucher: Annotated[str | None, Field(max_length=limits.VOUCHER_CODE)] = None
+    payment: Literal["cash", "bank_transfer", "qris"] | None = None
+    deposit: Annotated[Amount, Field(description="Agreed, whether paid or not")] = None
+    on_credit: Annotated[bool, Field(description="Staff let them pay after the hand-over")] = False
+    pay_by: _Time = None
+    handed_over: Annotated[bool, Field(description="The customer has the goods")] = False
+    note: Annotated[str, Field(max_length=limits.ORDER_NOTE)] = ""
+    replaces: Annotated[str | None, Field(description="An order's id in <books>")] = None
+
+
+class PaymentArguments(ToolArguments):
+    messages: _Messages
+    order: Annotated[str, Field(description="Its id in <books>, or new1 for this call's first")]
+    amount: Annotated[Amount, Field(description="Leave out if it is just what is due")] = None
+    method: Literal["cash", "bank_transfer", "qris"] | None = None
+
+
+class ProposeArguments(ToolArguments):
+    """End the reading. Without arguments, nothing is new."""
+
+    model_config = ConfigDict(title=PROPOSE)
+
+    orders: Annotated[list[OrderArguments], Field(max_length=10)] = []
+    payments: Annotated[list[PaymentArguments], Field(max_length=20)] = []
+    withdraw: Annotated[list[str], Field(description="Open proposals that no longer hold")] = []
+    reply: Annotated[str, Field(max_length=limits.AGENT_REPLY)] = ""
+    needs_no_reply: bool = False

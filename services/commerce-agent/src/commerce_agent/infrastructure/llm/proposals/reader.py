@@ -1,0 +1,236 @@
+"""Reads a chat with the agent's facts, lookups and reply check, but without its effects."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from functools import cached_property, partial
+from time import monotonic
+from typing import Any, Final
+
+from commerce_agent.application.agent_tools.context import (
+    Consent,
+    ToolExecutor,
+    ToolOutcome,
+    error_result,
+)
+from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS
+from commerce_agent.application.ports.readings import ChatToRead, Reading, ReadingFailed
+from commerce_agent.application.ports.turns.shop_agent import (
+    AgentMisconfigured,
+    DraftRejectedStep,
+    EffectKey,
+    JournalStep,
+    ModelResponseStep,
+    ToolRequest,
+    ToolResultStep,
+)
+from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.services.turns import journal_view as view
+from commerce_agent.application.services.turns.silence import is_plain
+from commerce_agent.domain.entities.proposals.content import ProposedReply
+from commerce_agent.domain.services.intents.thanks import is_courtesy
+from commerce_agent.domain.services.text.blocks import insert_blocks
+from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
+from commerce_agent.infrastructure.llm.budgeted_model import MeteredCaller
+from commerce_agent.infrastructure.llm.chat_model import ChatModel, NoCompletion
+from commerce_agent.infrastructure.llm.checking_model import CheckingModel
+from commerce_agent.infrastructure.llm.crm_langgraph_runner import reply_language
+from commerce_agent.infrastructure.llm.draft_check import DraftCheck
+from commerce_agent.infrastructure.llm.proposals.arguments import PROPOSE, ProposeArguments
+from commerce_agent.infrastructure.llm.proposals.prompt import reading_messages
+from commerce_agent.infrastructure.llm.proposals.resolver import Resolver
+from commerce_agent.infrastructure.llm.tool_calls import BadArguments, ToolCalls, parse_arguments
+from commerce_agent.infrastructure.llm.tools.decoding import decode_arguments
+from commerce_agent.infrastructure.llm.tools.offer import ToolSettings, offered
+from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry, compact_schemas
+from commerce_agent.infrastructure.persistence.model_usage import ModelUsage
+from llm_worker.application.ports.llm_settings import (
+    LLMSettingsSource,
+    TenantLLMSettings,
+    settings_with_model,
+)
+from llm_worker.domain.entities.llm_budget import LLMBudgetSpent
+from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.infrastructure.llm.model_call import ModelCaller
+from shared.kernel.errors import Conflict
+from shared.media.folder import MediaStore
+from shared.persistence.database import Database
+
+_LOOKUPS: Final = ("search_products", "search_knowledge", "quote_shipping")
+_SENDING_ARGUMENTS: Final = ("action", "reply", "send_image")
+_MAX_MODEL_CALLS: Final = 5
+_MAX_CALLS_AT_ONCE: Final = 10
+_REPAIR: Final = "Nothing was stored. Call propose again with all that holds."
+
+
+class OnlyLookups(Conflict):
+    code = "only_lookups"
+    message = "Nothing was found, and staff cannot be asked here."
+
+
+@dataclass(slots=True)
+class _ReadingJournal:
+    """A `Journal` in memory. It gives out no effect key, without which no tool changes anything."""
+
+    steps: list[JournalStep]
+
+    async def record_response(self, answer: ModelResponseStep) -> None:
+        self.steps.append(answer)
+
+    async def record_result(self, done: ToolResultStep, *, call: int) -> None:
+        self.steps.append(done)
+
+    async def record_rejection(self, refused: DraftRejectedStep) -> None:
+        self.steps.append(refused)
+
+    def effect(self, request: ToolRequest, *, call: int) -> EffectKey:
+        raise OnlyLookups
+
+    async def adopt(self, done: ToolResultStep, *, call: int) -> None:
+        raise OnlyLookups
+
+
+@dataclass(frozen=True, kw_only=True)
+class ModelChatReader:
+    """Implements `ChatReader`."""
+
+    database: Database
+    settings: LLMSettingsSource
+    caller: ModelCaller
+    executors: Mapping[str, ToolExecutor]
+    products: ProductQueries
+    media: MediaStore | None = None
+
+    @cached_property
+    def tools(self) -> ToolRegistry:
+        return ToolRegistry(self.executors)
+
+    @cached_property
+    def propose_schema(self) -> dict[str, Any]:
+        return compact_schemas([ProposeArguments])[0]
+
+    async def read(self, chat: ChatToRead) -> Reading | None:
+        turn = chat.turn
+        llm = await settings_with_model(self.settings, turn.tenant_id, turn.llm_config_name)
+        real = {
+            name: each
+            for name, each in llm.models.items()
+            if each.provider is not ProviderType.OFFLINE
+        }
+        if turn.llm_config_name in llm.models.keys() - real.keys():
+            return None
+        usage = ModelUsage(self.database, turn.tenant_id)
+        if await usage.is_over_budget():
+            raise AgentMisconfigured(LLMBudgetSpent.message, cause=LLMBudgetSpent.code)
+        caller = MeteredCaller(self.caller, usage, is_spare=False)
+        return await _ReadingRun(self, chat, replace(llm, models=real), caller).run()
+
+
+class _ReadingRun:
+    """One reading. The model may correct a refused proposal once."""
+
+    def __init__(
+        self, reader: ModelChatReader, chat: ChatToRead, llm: TenantLLMSettings, caller: ModelCaller
+    ) -> None:
+        turn = chat.turn
+        journal = _ReadingJournal([*chat.unanswered])
+        language = reply_language(turn, journal)
+        build = partial(reading_messages, chat)
+        self._reader = reader
+        self._chat = chat
+        self._journal = journal
+        self._started_at = monotonic()
+        self._model = ChatModel(
+            turn, journal, llm, caller, reader.media, language, self._time_left, build
+        )
+        self._checker = CheckingModel(turn, journal, llm, caller)
+        self._calls = ToolCalls(
+            turn, journal, reader.tools, language, has_checking_model=self._checker.is_on()
+        )
+        self._check = DraftCheck(
+            turn, journal, llm, caller, partial(self._calls.read, CURRENT_ORDERS)
+        )
+        self._overview = ToolOutcome(result="")
+
+    async def run(self) -> Reading:
+        self._overview = await self._calls.read_overview()
+        first: Reading | None = None
+        for _ in range(_MAX_MODEL_CALLS):
+            try:
+                response = await self._model.complete(self._overview, self._schemas())
+            except NoCompletion:
+                break
+            response = replace(response, tool_calls=response.tool_calls[:_MAX_CALLS_AT_ONCE])
+            await self._journal.record_response(response)
+            if [request.name for request in response.tool_calls] != [PROPOSE]:
+                await self._look_up(response)
+                continue
+
+            [request] = response.tool_calls
+            try:
+                reading, problems = await self._propose(request, response)
+            except BadArguments as error:
+                self._refuse(request, error.detail)
+                continue
+            if not problems or first is not None:
+                return reading
+            first = reading
+            self._refuse(request, "\n".join((*problems, _REPAIR)))
+        if first is None:
+            raise ReadingFailed
+        return first
+
+    def _schemas(self) -> list[dict[str, Any]]:
+        lookups = [e for e in self._reader.tools.all_schemas if e["function"]["name"] in _LOOKUPS]
+        without = [f"{tool}.{argument}" for tool in _LOOKUPS for argument in _SENDING_ARGUMENTS]
+        settings = ToolSettings.of(self._chat.turn.shop)
+        return [*offered(lookups, settings, without), self._reader.propose_schema]
+
+    async def _look_up(self, response: ModelResponseStep) -> None:
+        for call, request in enumerate(response.tool_calls):
+            if request.name in _LOOKUPS:
+                args = {k: v for k, v in request.args.items() if k not in _SENDING_ARGUMENTS}
+                await self._calls.execute_call(call, replace(request, args=args))
+            else:
+                self._refuse(request, "You can only look up, and then call propose once, alone.")
+
+    def _refuse(self, request: ToolRequest, note: str) -> None:
+        result = error_result("refused", note)
+        self._journal.steps.append(ToolResultStep(request=request, result=result, error="refused"))
+
+    async def _propose(
+        self, request: ToolRequest, response: ModelResponseStep
+    ) -> tuple[Reading, list[str]]:
+        """Return what holds of a call, and the problems of the rest. Raises `BadArguments`."""
+        chat = self._chat
+        schema = self._reader.propose_schema["function"]["parameters"]
+        decoded = replace(request, args=decode_arguments(request.args, schema, ()))
+        arguments = parse_arguments(ProposeArguments, decoded)
+        resolver = Resolver(chat, self._calls.context_for(PROPOSE), self._reader.products)
+        reading = await resolver.resolve(arguments)
+        if resolver.problems or not chat.may_reply:
+            return reading, resolver.problems
+
+        blocks = [replace(each, is_owed=False) for each in view.blocks(self._journal.steps)]
+        text = insert_blocks(to_whatsapp(arguments.reply), blocks)
+        if not text:
+            needs_none = arguments.needs_no_reply and await self._confirms_no_reply()
+            return replace(reading, needs_no_reply=needs_none), []
+        draft = replace(response, text=arguments.reply, tool_calls=())
+        if problems := await self._check.problems(draft, blocks, self._overview, self._time_left()):
+            # A repair costs two more calls, which only a reply that staff wait for is worth.
+            return reading, [f"reply: {each}" for each in problems] if chat.must_reply else []
+        reply = chat.proposal(ProposedReply(text), [each.message_id for each in chat.unanswered])
+        return replace(reading, proposals=[*reading.proposals, reply]), []
+
+    async def _confirms_no_reply(self) -> bool:
+        """Confirm the model's view as for a silent turn. Plain thanks need no second model."""
+        messages = self._chat.unanswered
+        if self._chat.basket is not None or not all(map(is_plain, messages)):
+            return False
+        if all(is_courtesy(message.text) for message in messages):
+            return True
+        return await self._checker.silence(left=self._time_left) is Consent.YES
+
+    def _time_left(self) -> timedelta:
+        return self._chat.turn.deadline - timedelta(seconds=monotonic() - self._started_at)
