@@ -266,6 +266,7 @@ async def get_assistant(request: Request) -> StaffAssistant:
     return StaffAssistant(
         conversations=helpdesk.conversation_queries,
         tenants=container.tenant_queries,
+        readings=helpdesk.readings,
         facts=ReplyFacts(
             knowledge=container.knowledge.search,
             catalogue=container.catalogue_search,

@@ -78,6 +78,7 @@ from commerce_agent.application.services.payments.payment_service import Payment
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.price_lists import PriceListService
+from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.reports.cash_book import CashBookService
@@ -187,6 +188,7 @@ class HelpdeskServices:
     inbox_queries: SqlInboxQueries
     open_work: SqlOpenWork
     follow_ups: FollowUpServices
+    readings: ReadingRequests
     chat_templates: ChatTemplates
     ai_tests: AiTestService
     proposals: ProposalService

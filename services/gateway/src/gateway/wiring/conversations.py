@@ -23,6 +23,7 @@ from commerce_agent.application.services.follow_ups.follow_up_service import (
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
+from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.tickets.boards import (
@@ -133,6 +134,7 @@ def _build_helpdesk(
             queries=SqlFollowUpQueries(database, visibility),
             settings=FollowUpSettings(uow),
         ),
+        readings=ReadingRequests(uow),
         chat_templates=ChatTemplates(uow, announcements),
         proposals=ProposalService(uow),
         ai_tests=AiTestService(uow, threads, SqlProductQueries(database)),

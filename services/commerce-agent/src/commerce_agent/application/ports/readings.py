@@ -13,7 +13,7 @@ from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.services.proposals.transcript import TranscriptLine
 from commerce_agent.domain.value_objects.ids import ProposalId
 from shared.kernel.errors import Conflict
-from shared.kernel.ids import ConversationId, new_id
+from shared.kernel.ids import ConversationId
 
 
 class ReadingFailed(Conflict):
@@ -40,13 +40,12 @@ class ChatToRead:
 
     def proposal(self, content: ProposalContent, quoted_ids: Sequence[UUID]) -> Proposal:
         """Make a proposal for this chat."""
-        return Proposal(
-            id=ProposalId(new_id()),
+        return Proposal.create(
             tenant_id=self.turn.tenant_id,
             conversation_id=self.turn.conversation_id,
             content=content,
             quoted_ids=tuple(quoted_ids),
-            created_at=self.turn.now,
+            at=self.turn.now,
         )
 
 

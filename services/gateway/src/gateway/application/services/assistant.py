@@ -3,6 +3,7 @@
 It only returns text: it sends nothing and changes no conversation.
 """
 
+import asyncio
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -19,6 +20,7 @@ from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.price_lists import PriceListService
+from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.domain.services.customer_texts.orders import basket_text, order_text
 from commerce_agent.domain.services.customer_texts.products import product_text
 from commerce_agent.domain.services.text.message_text import as_typed
@@ -129,7 +131,7 @@ class AssistantJobs:
 
         Raises `RealModelRequired`, `LLMBudgetSpent`, `AssistantFailed`.
         """
-        await self._check_model(shop)
+        await self.require_model(shop)
         job_id = self.watcher.new_id()
         request = JobDTO(
             job_id=job_id,
@@ -148,12 +150,13 @@ class AssistantJobs:
             finally:
                 await self._discard(shop.id, job_id)
         if job.error_code == LLMBudgetSpent.code:  # spent while the job was queued
-            await self._check_model(shop)
+            await self.require_model(shop)
         if job.result is None:
             raise _failure(job)
         return job.result.strip()
 
-    async def _check_model(self, shop: TenantRow) -> None:
+    async def require_model(self, shop: TenantRow) -> None:
+        """Raise `RealModelRequired` or `LLMBudgetSpent` unless the model can be asked."""
         async with self.open_models(shop.id) as work:
             if not (await work.models.get(shop.llm_config_name)).provider.is_remote:
                 raise RealModelRequired
@@ -234,6 +237,26 @@ class StaffAssistant:
     tenants: TenantQueries
     facts: ReplyFacts
     jobs: AssistantJobs
+    readings: ReadingRequests | None = None
+
+    async def propose_reply(
+        self, tenant_id: TenantId, conversation_id: ConversationId, caller: Caller
+    ) -> str:
+        """Return the agent's checked reply or, in a chat without proposals, `suggest_reply`.
+
+        Raises `ChatEmpty`, `NoReplyProposed`.
+        """
+        await self.conversations.get(tenant_id, conversation_id)
+        await self._chat(tenant_id, conversation_id)
+        await self.jobs.require_model(await self.tenants.get(tenant_id))
+        try:
+            async with asyncio.timeout(_TIMEOUT.total_seconds()):
+                text = (
+                    await self.readings.reply(tenant_id, conversation_id) if self.readings else None
+                )
+        except TimeoutError as error:
+            raise AssistantFailed(cause="timeout") from error
+        return text or await self.suggest_reply(tenant_id, conversation_id, caller)
 
     async def suggest_reply(
         self, tenant_id: TenantId, conversation_id: ConversationId, caller: Caller

@@ -2,7 +2,7 @@
 
 from typing import Annotated, Final, Literal
 
-from pydantic import ConfigDict, Field
+from pydantic import Field
 
 from commerce_agent.infrastructure.llm.tools.arguments import Handle, ToolArguments
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import Amount, DealAmounts
@@ -48,10 +48,6 @@ class PaymentArguments(ToolArguments):
 
 
 class ProposeArguments(ToolArguments):
-    """End the reading. Without arguments, nothing is new."""
-
-    model_config = ConfigDict(title=PROPOSE)
-
     orders: Annotated[list[OrderArguments], Field(max_length=10)] = []
     payments: Annotated[list[PaymentArguments], Field(max_length=20)] = []
     withdraw: Annotated[list[str], Field(description="Open proposals that no longer hold")] = []

@@ -7,6 +7,8 @@ from functools import cached_property, partial
 from time import monotonic
 from typing import Any, Final
 
+from langchain_core.tools import StructuredTool
+
 from commerce_agent.application.agent_tools.context import (
     Consent,
     ToolExecutor,
@@ -60,6 +62,7 @@ _LOOKUPS: Final = ("search_products", "search_knowledge", "quote_shipping")
 _SENDING_ARGUMENTS: Final = ("action", "reply", "send_image")
 _MAX_MODEL_CALLS: Final = 5
 _MAX_CALLS_AT_ONCE: Final = 10
+_PURPOSE: Final = "End the reading. Without arguments, nothing is new."
 _REPAIR: Final = "Nothing was stored. Call propose again with all that holds."
 
 
@@ -107,7 +110,8 @@ class ModelChatReader:
 
     @cached_property
     def propose_schema(self) -> dict[str, Any]:
-        return compact_schemas([ProposeArguments])[0]
+        tool = StructuredTool(name=PROPOSE, description=_PURPOSE, args_schema=ProposeArguments)
+        return compact_schemas([tool])[0]
 
     async def read(self, chat: ChatToRead) -> Reading | None:
         turn = chat.turn

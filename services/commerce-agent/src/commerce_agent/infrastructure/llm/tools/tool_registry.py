@@ -151,7 +151,7 @@ _VALIDATION_KEYWORDS = frozenset(
 )
 
 
-def compact_schemas(tools: Iterable[BaseTool | type[ToolArguments]]) -> list[dict[str, Any]]:
+def compact_schemas(tools: Iterable[BaseTool]) -> list[dict[str, Any]]:
     """Build compact tool schemas, without the constraints that are validated on each call."""
     schemas = [convert_to_openai_tool(tool) for tool in tools]
     for function in (each["function"] for each in schemas):

@@ -28,7 +28,7 @@ class TextForm(FormModel):
 async def suggest_reply(
     conversation_id: ConversationId, view: CurrentView, assistant: Service[StaffAssistant]
 ) -> Response:
-    text = await assistant.suggest_reply(view.tenant_id, conversation_id, view.caller)
+    text = await assistant.propose_reply(view.tenant_id, conversation_id, view.caller)
     return PlainTextResponse(text)
 
 
