@@ -88,6 +88,8 @@ class DownloadStartedEvent(ChannelEvent):
     """A customer's message has arrived, and WAHA reports it once it has downloaded its file."""
 
     native_id: str
+    chat: ChatAddress | None = field(default=None, compare=False)
+    alternate: str | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

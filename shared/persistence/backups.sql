@@ -24,6 +24,9 @@ EXECUTE FUNCTION request_backup();
 CREATE TRIGGER back_up_erasure AFTER INSERT ON audit_log
 FOR EACH ROW WHEN (NEW.action = 'customer.erased') EXECUTE FUNCTION request_backup();
 
+CREATE TRIGGER back_up_contact_mode AFTER INSERT ON audit_log
+FOR EACH ROW WHEN (NEW.action = 'customer.ai_mode_changed') EXECUTE FUNCTION request_backup();
+
 CREATE TRIGGER back_up_status AFTER UPDATE OF status ON tenants
 FOR EACH ROW WHEN (OLD.status <> NEW.status) EXECUTE FUNCTION request_backup();
 

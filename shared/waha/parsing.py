@@ -158,7 +158,12 @@ def _engine_event(context: _Context, payload: dict[str, Any]) -> events.ChannelE
 
     match payload.get("event"):
         case "events.Message" if has_download(message) and not found.from_me:
-            return events.DownloadStartedEvent(session=context.session, native_id=found.native_id)
+            return events.DownloadStartedEvent(
+                session=context.session,
+                native_id=found.native_id,
+                chat=found.chat,
+                alternate=found.alternate,
+            )
         case "events.UndecryptableMessage" if found.content_type is events.ContentType.VIEW_ONCE:
             return found
         # WhatsApp hides the failure of a reaction or a vote. An own message is not replaced later.

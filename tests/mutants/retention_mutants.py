@@ -16,4 +16,16 @@ RETENTION = (
         ),
         says='assert kept == ["parked", "received"]',
     ),
+    Mutant(
+        name="private-webhook-kept",
+        breaks="the raw webhook of a private contact's message stays in the inbox",
+        file=f"{AGENT}/infrastructure/persistence/inbound/events.py",
+        old="ELSE '' END",
+        new="ELSE body END",
+        tests=(
+            "tests/integration/commerce_agent/inbound/test_private_contacts.py"
+            "::test_nothing_of_a_private_chat_is_kept",
+        ),
+        says="inbox_events",
+    ),
 )

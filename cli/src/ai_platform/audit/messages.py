@@ -23,6 +23,25 @@ RULES = (
             """,
     ),
     Rule(
+        name="message-private",
+        promise="Nothing is stored for a contact, or sent to them, after they became private.",
+        query="""
+            WITH private AS (
+                SELECT c.tenant_id, c.id AS conversation_id, k.private_since FROM customers k
+                JOIN conversations c ON c.tenant_id = k.tenant_id AND c.customer_id = k.id
+                WHERE k.tenant_id = ANY(:tenants) AND k.ai_mode = 'private'
+            )
+            SELECT tenant_id, ARRAY['message:' || id] AS ids,
+                   'stored for a private contact' AS detail
+            FROM private JOIN messages USING (tenant_id, conversation_id)
+            WHERE received_at > private_since
+            UNION ALL
+            SELECT tenant_id, ARRAY['send:' || id], 'queued or sent to a private contact'
+            FROM private JOIN sends USING (tenant_id, conversation_id)
+            WHERE greatest(created_at, claimed_at) > private_since
+            """,
+    ),
+    Rule(
         name="message-unanswered",
         promise="A message waiting for the AI has a task, and ends up answered, merged, handed"
         " over, revoked or refused.",

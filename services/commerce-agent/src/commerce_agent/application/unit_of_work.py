@@ -21,6 +21,7 @@ from commerce_agent.application.ports.catalogue import Stock
 from commerce_agent.application.ports.channels import ChannelHistory
 from commerce_agent.application.ports.conversations.message_store import MessageStore
 from commerce_agent.application.ports.conversations.participants import Participants
+from commerce_agent.application.ports.conversations.private_contacts import PrivateContactStore
 from commerce_agent.application.ports.conversations.send_store import SendStore
 from commerce_agent.application.ports.imports.import_changes import ImportChanges
 from commerce_agent.application.ports.inbound import Inbox, Intake, OutOfOrderEventStore
@@ -134,6 +135,7 @@ class UnitOfWork(Protocol):
     inbox: Inbox
     intake: Intake
     history: ChannelHistory
+    private_contacts: PrivateContactStore
     alert_phones: AlertPhones
     restore_review: RestoreReviewStore
     model_health: ModelHealthStore

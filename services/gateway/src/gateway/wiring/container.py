@@ -34,6 +34,7 @@ from commerce_agent.application.services.channels.channel_service import Channel
 from commerce_agent.application.services.channels.cloud_numbers import CloudSetup
 from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
+from commerce_agent.application.services.conversations.contact_modes import ContactModeService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
@@ -184,6 +185,7 @@ class HelpdeskServices:
     ticket_templates: TicketTemplateService
     ticket_queries: SqlTicketQueries
     customers: CustomerService
+    contact_modes: ContactModeService
     sending: WhatsAppSender
     inbox_queries: SqlInboxQueries
     open_work: SqlOpenWork

@@ -11,6 +11,7 @@ from commerce_agent.application.services.ai_tests.ai_test_service import AiTestS
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
+from commerce_agent.application.services.conversations.contact_modes import ContactModeService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
@@ -125,6 +126,7 @@ def _build_helpdesk(
         ticket_templates=TicketTemplateService(uow),
         ticket_queries=SqlTicketQueries(database, visibility),
         customers=CustomerService(uow, utc_now),
+        contact_modes=ContactModeService(uow, AiModeService(uow, announcements)),
         sending=WhatsAppSender(conversations, channels),
         inbox_queries=SqlInboxQueries(database, visibility),
         open_work=SqlOpenWork(database, visibility),

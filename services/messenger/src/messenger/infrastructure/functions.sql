@@ -30,6 +30,11 @@ BEGIN
         outcome := 'blocked';
         RETURN;
     END IF;
+    IF is_private_chat(c.tenant_id, c.id) THEN
+        PERFORM cancel_private_sends(c.tenant_id, c.id);
+        outcome := 'cancelled';
+        RETURN;
+    END IF;
     IF s.created_at < platform_now() - interval '1 hour' AND s.released_by IS NULL THEN
         UPDATE sends SET state = 'failed', error_code = 'too_old', ended_at = platform_now()
         WHERE tenant_id = s.tenant_id AND id = s.id;

@@ -18,6 +18,7 @@ LOAD = text(
                AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch))
            OR (s.kind = 'follow_up' AND follow_up_obstacle(s.tenant_id, s.reply_id) IS NOT NULL)
            OR (s.kind = 'broadcast' AND broadcast_obstacle(s.tenant_id, s.id) IS NOT NULL)
+           OR is_private_chat(s.tenant_id, s.conversation_id)
            OR coalesce(s.quiet_from <= platform_now(), false)
            OR (s.kind = 'ai' AND NOT EXISTS (
                SELECT FROM messages m WHERE m.tenant_id = s.tenant_id

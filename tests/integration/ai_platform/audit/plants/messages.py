@@ -20,6 +20,14 @@ async def an_inbox_row_makes_two_messages(story: Story) -> set[str]:
     return {f"message:{story.message}", f"message:{again}"}
 
 
+@plant("message-private")
+async def a_private_contacts_message_is_stored(story: Story) -> set[str]:
+    await story.db.execute(
+        "UPDATE customers SET ai_mode = 'private', private_since = $1", story.at(39)
+    )
+    return {f"message:{await story.one_more_message(received_at=story.at(40))}"}
+
+
 @plant("message-unanswered")
 async def a_message_waits_and_no_turn_is_planned(story: Story) -> set[str]:
     waiting = await story.one_more_message(answered_how=None, received_at=story.at(LONG_AGO))

@@ -29,6 +29,11 @@ from commerce_agent.application.services.inbound.number_state import (
     follow_messaging_limit,
 )
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
+from commerce_agent.application.services.inbound.private_contacts import (
+    PRIVATE,
+    is_private_event,
+    lacks_number,
+)
 from commerce_agent.application.services.inbound.result import (
     IngestResult,
     ignored,
@@ -135,7 +140,8 @@ class WAMessageHandler:
 
         Raises:
             ClaimLost: another worker took over the task.
-            Postpone: the event waits for the message whose download it announces.
+            Postpone: the event waits for the message whose download it announces, or for the
+                number behind a hidden address that may be private.
             StoreConflict: every attempt met a concurrent change; the task is retried.
         """
         batch = _Batch(claim)
@@ -194,11 +200,16 @@ class WAMessageHandler:
             chat, alternate = chat_addresses
             if batch.lookup is not None:
                 alternate = batch.lookup.found or alternate
-                if batch.lookup.failed:
-                    await uow.tx.enqueue(repair_task(channel.id, delay=_LOOKUP_RETRY_DELAY))
-            elif needs_look_up(chat, alternate) and not await uow.customers.has_address(chat):
+            elif needs_look_up(chat, alternate) and await _is_unresolved(uow, arrival, chat):
                 return _Lookup(await uow.tenants.get(channel.tenant_id), channel, chat)
             addresses = addresses_of(chat, alternate)
+
+        if arrival.may_be_private and await is_private_event(uow, arrival, event, addresses):
+            return ignored(PRIVATE)
+        if batch.lookup is not None and batch.lookup.failed:
+            if arrival.may_be_private and await uow.private_contacts.exist():
+                raise Postpone(_LOOKUP_RETRY_DELAY)
+            await uow.tx.enqueue(repair_task(channel.id, delay=_LOOKUP_RETRY_DELAY))
         return await self._apply(uow, channel, arrival, event, addresses)
 
     async def _find_channel(
@@ -227,7 +238,7 @@ class WAMessageHandler:
         return None
 
     async def _look_up(self, lookup: _Lookup) -> _Lookup:
-        """Ask the server. If it is unavailable, the message is stored under the hidden address."""
+        """Ask the server. A failure is noted on the lookup."""
         try:
             async with self.servers.open(lookup.tenant, lookup.channel) as server:
                 lookup.found = await server.address_of_lid(lookup.chat) if server else None
@@ -292,6 +303,13 @@ def _chat_addresses(event: ChannelEvent) -> tuple[str, str | None] | None:
         case MarketingPreferenceEvent():
             return event.chat, event.alternate
     return None
+
+
+async def _is_unresolved(uow: UnitOfWork, arrival: ReceivedEvent, hidden: str) -> bool:
+    """Check for a new hidden address, or for a known one that may yet prove to be private."""
+    if arrival.may_be_private:
+        return await lacks_number(uow, hidden)
+    return not await uow.customers.has_address(hidden)
 
 
 async def _await_download(

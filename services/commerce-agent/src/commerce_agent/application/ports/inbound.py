@@ -42,6 +42,8 @@ class ReceivedEvent:
     is_settled: bool
     """True if it was already stored, ignored or parked."""
     source: str = "waha"
+    may_be_private: bool = False
+    """True if the shop has or had a private contact. Only `Intake.find_event` sets it."""
 
     @property
     def from_gap_repair(self) -> bool:
@@ -49,7 +51,11 @@ class ReceivedEvent:
 
 
 class Inbox(Protocol):
-    """The inbox events of one tenant."""
+    """The inbox events of one tenant.
+
+    Once a shop has had a private contact, settling a channel's event erases its body: any body may
+    hold their words, also under an unknown address. A parked one stays unless it names them.
+    """
 
     async def find(self, inbox_id: InboxId) -> ReceivedEvent | None: ...
 

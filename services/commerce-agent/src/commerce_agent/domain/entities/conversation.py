@@ -160,6 +160,16 @@ class Conversation(Aggregate):
         self.promised_at = None
         self.agreed_at = None
 
+    def close_as_private(self, *, actor: str, at: datetime) -> None:
+        """Resolve the chat of a private contact, and leave nothing to answer, read or review."""
+        self.attend(at=at)
+        self.settle(oldest_waiting=None)
+        self.mark_read()
+        self.mark_reviewed()
+        self.end_incident()
+        self.reading_due_at = None
+        self.move(ConversationStatus.RESOLVED, actor=actor, at=at)
+
     def follow_agreement(self, *, is_new: bool, has_same_basket: bool, at: datetime) -> None:
         """Note an AI reply. A yes that placed nothing stays open as long as its basket."""
         is_open = is_new or (has_same_basket and self.agreed_at is not None)

@@ -64,6 +64,21 @@ class RecipientOptedOut(Conflict):
     message = "This customer has opted out of unsolicited messages."
 
 
+class ContactIsPrivate(RecipientOptedOut):
+    code = "contact_is_private"
+    message = "This contact is private, so nothing is sent from here. Write from your phone."
+
+
+class PrivateNumberFixed(Conflict):
+    code = "private_number_fixed"
+    message = "The number of a private contact cannot be changed."
+
+
+class ContactHasOpenOrder(Conflict):
+    code = "contact_has_open_order"
+    message = "This contact has an open order or an unchecked payment proof. Finish that first."
+
+
 class BadAddress(Invalid):
     code = "bad_whatsapp_address"
     message = "Invalid WhatsApp address. Use the form 628123456789@c.us."
@@ -73,6 +88,8 @@ class WalkInCustomer(Invalid):
     code = "walk_in_customer"
     message = "The walk-in customer is only for sales at the counter. Choose a real customer."
 
+
+_STRICTEST_FIRST: Final = (AiMode.PRIVATE, AiMode.ASSIST, AiMode.AFTER_HOURS, AiMode.ANSWER, None)
 
 WALK_IN_NAMES: Final = {
     Language.INDONESIAN: "Pembeli langsung",
@@ -116,6 +133,18 @@ class Customer(Aggregate):
     """When the customer last refused marketing. Consent from before that time does not count."""
     ai_mode: AiMode | None = None
     """Overrides the mode of every number."""
+    private_since: datetime | None = None
+    """Set while the contact is private. No message has been stored since."""
+    private_until: datetime | None = None
+    """When the contact last ceased to be private. No earlier message is stored afterwards."""
+
+    @property
+    def is_private(self) -> bool:
+        return self.ai_mode is AiMode.PRIVATE
+
+    def keeps_private(self, sent_at: datetime) -> bool:
+        """Check whether a message of that time must not be stored."""
+        return self.is_private or (self.private_until is not None and sent_at < self.private_until)
 
     @property
     def is_erased(self) -> bool:
@@ -179,6 +208,29 @@ class Customer(Aggregate):
         )
         return customer
 
+    @classmethod
+    def private_contact(
+        cls,
+        *,
+        tenant_id: TenantId,
+        addresses: Collection[str],
+        phone: Phone | None,
+        name: str | None,
+        at: datetime,
+    ) -> "Customer":
+        """Create the record that keeps a person private, without an event. Raises `BadAddress`."""
+        contact = cls(
+            id=CustomerId(new_id()),
+            tenant_id=tenant_id,
+            name=tidy_line(name) or None,
+            phone=phone,
+            ai_mode=AiMode.PRIVATE,
+            private_since=at,
+        )
+        for address in addresses:
+            contact.add_address(address)
+        return contact
+
     @property
     def preferred_language(self) -> Language | None:
         """The language of notifications. ``None`` stands for the shop's."""
@@ -187,7 +239,7 @@ class Customer(Aggregate):
     @property
     def accepts_notifications(self) -> bool:
         """True if the customer may receive unsolicited messages."""
-        return not (self.opted_out or self.blocked)
+        return not (self.opted_out or self.blocked or self.is_private)
 
     @property
     def accepts_marketing(self) -> bool:
@@ -311,6 +363,23 @@ class Customer(Aggregate):
     def unblock(self, *, at: datetime) -> None:
         """Answer this customer again, starting with the next message. Idempotent."""
         self._set_blocked(False, at)
+
+    def set_ai_mode(self, mode: AiMode | None, *, at: datetime) -> None:
+        """Give the contact their own mode, or with ``None`` that of each number. Idempotent."""
+        if mode is self.ai_mode:
+            return
+        if self.is_private:
+            self.private_until = at
+        self.ai_mode = mode
+        self.private_since = at if self.is_private else None
+        self._record(CustomerUpdated(**self._event_fields(at), fields=("ai_mode",)))
+
+    def take_stricter_mode(self, duplicate: "Customer", *, at: datetime) -> None:
+        """Keep the stricter mode of two merged records. Either may have messages until ``at``."""
+        self.ai_mode = min(self.ai_mode, duplicate.ai_mode, key=_STRICTEST_FIRST.index)
+        self.private_since = at if self.is_private else None
+        ends = (self.private_until, duplicate.private_until)
+        self.private_until = max(filter(None, ends), default=None)
 
     def learn_phone(self, phone: Phone | None) -> None:
         """Take the number that WhatsApp revealed, unless one is known."""

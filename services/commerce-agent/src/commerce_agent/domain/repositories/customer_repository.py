@@ -27,6 +27,10 @@ class CustomerRepository(Protocol):
         """
         ...
 
+    async def owners_of(self, addresses: Sequence[str]) -> tuple[Customer, ...]:
+        """Return copies of the customers with these addresses. Nothing is locked or saved."""
+        ...
+
     async def record_move(self, customer: Customer, former: Sequence[str], *, at: datetime) -> None:
         """Store the addresses that the customer's account left at ``at``, for the next method."""
         ...

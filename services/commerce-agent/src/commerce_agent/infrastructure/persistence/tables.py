@@ -32,6 +32,8 @@ from shared.persistence.metadata import (
 )
 from shared.persistence.tables import Xid8
 
+WAS_EVER_PRIVATE_SQL = "ai_mode = 'private' or private_until is not null"
+
 customers = Table(
     "customers",
     metadata,
@@ -53,6 +55,8 @@ customers = Table(
     timestamp_column("marketing_withdrawn_at"),
     Column("former_addresses", ARRAY(Text)),
     timestamp_column("moved_at"),
+    timestamp_column("private_since"),
+    timestamp_column("private_until"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
@@ -60,6 +64,7 @@ customers = Table(
     Index("ix_customers_tenant_id_phone", "tenant_id", "phone"),
     lookup_index("ix_customers_marketing_withdrawn", "marketing_withdrawn_at"),
     lookup_index("ix_customers_moved", "moved_at"),
+    Index("ix_customers_private", "tenant_id", postgresql_where=text(WAS_EVER_PRIVATE_SQL)),
 )
 """Customers. ``total_orders`` and ``total_spent`` are updated together with their paid orders.
 

@@ -13,6 +13,7 @@ from commerce_agent.application.ports.catalogue import Stock
 from commerce_agent.application.ports.channels import ChannelHistory
 from commerce_agent.application.ports.conversations.message_store import MessageStore
 from commerce_agent.application.ports.conversations.participants import Participants
+from commerce_agent.application.ports.conversations.private_contacts import PrivateContactStore
 from commerce_agent.application.ports.conversations.send_store import SendStore
 from commerce_agent.application.ports.imports.import_changes import ImportChanges
 from commerce_agent.application.ports.inbound import Inbox, Intake, OutOfOrderEventStore
@@ -102,6 +103,9 @@ from commerce_agent.infrastructure.persistence.conversations.repository import (
 )
 from commerce_agent.infrastructure.persistence.courier_payouts.repository import (
     SqlCourierPayoutRepository,
+)
+from commerce_agent.infrastructure.persistence.customers.private_contacts import (
+    SqlPrivateContactStore,
 )
 from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
 from commerce_agent.infrastructure.persistence.expenses.repository import SqlExpenseRepository
@@ -240,6 +244,7 @@ class SqlUnitOfWork:
     inbox: LazyStore[Inbox] = LazyStore(lambda unit: SqlInbox(unit.tx))
     intake: LazyStore[Intake] = LazyStore(_intake)
     history: LazyStore[ChannelHistory] = tenant_store(SqlChannelHistory)
+    private_contacts: LazyStore[PrivateContactStore] = tenant_store(SqlPrivateContactStore)
     alert_phones: LazyStore[AlertPhones] = tenant_store(SqlAlertPhones)
     restore_review: LazyStore[RestoreReviewStore] = tenant_store(SqlRestoreReviewStore)
     model_health: LazyStore[ModelHealthStore] = tenant_store(SqlModelHealthStore)

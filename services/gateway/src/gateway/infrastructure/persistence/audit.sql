@@ -562,6 +562,26 @@ $$;
 CREATE TRIGGER audit_consent AFTER UPDATE OF marketing_consent_at, opted_out ON customers
 FOR EACH ROW WHEN (current_setting('app.actor', true) <> '') EXECUTE FUNCTION audit_consent();
 
+-- Record a contact's mode. Erasure moves `private` to a new record, which does not end it.
+CREATE FUNCTION audit_contact_mode() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET jit = off AS $$
+BEGIN
+    PERFORM audit_write(
+        NEW.tenant_id, 'customer.ai_mode_changed', NEW.id, '',
+        jsonb_build_object('changes', jsonb_build_array(
+            jsonb_build_object('field', 'ai_mode', 'old', OLD.ai_mode, 'new', NEW.ai_mode))));
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER audit_contact_mode AFTER UPDATE OF ai_mode ON customers
+FOR EACH ROW WHEN (OLD.ai_mode IS DISTINCT FROM NEW.ai_mode
+                   AND (OLD.private_since IS NULL OR NEW.private_until IS NOT NULL))
+EXECUTE FUNCTION audit_contact_mode();
+
+CREATE TRIGGER audit_first_contact_mode AFTER INSERT ON customers
+FOR EACH ROW WHEN (NEW.ai_mode IS NOT NULL) EXECUTE FUNCTION audit_contact_mode();
+
 -- Record a change to a member's alert number. The number is left out: it may be a customer's.
 CREATE FUNCTION audit_alert_phone() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET jit = off AS $$

@@ -85,6 +85,8 @@ class SendStore(Protocol):
 
         They are cancelled if they still wait at ``quiet_from``. A broadcast message or follow-up
         that waits ahead of them is woken, so that its claim can end it without delaying them.
+
+        Nothing is queued for a private contact. A staff message then raises `ContactIsPrivate`.
         """
         ...
 

@@ -9,6 +9,7 @@ from typing import Final
 
 from commerce_agent.application.ports.inbound import IncomingChat
 from commerce_agent.application.services.customers.merge import merge_customers
+from commerce_agent.application.services.customers.private_contacts import erase_unrecognised
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, PhoneRequired, PhoneTaken
@@ -150,7 +151,7 @@ async def find_or_create_customer(
     customer.learn_phone(phone)
     if former:
         await move_customer(uow, customer, former=former, current=addresses, moved_at=as_of)
-    if push_name and customer.name is None:
+    if push_name and customer.name is None and not customer.is_private:
         customer.set_push_name(push_name, at=await uow.now())
     await uow.flush()
     return customer
@@ -165,7 +166,7 @@ async def _merge_owners(
     uow: UnitOfWork, owners: Sequence[Customer], addresses: Sequence[str]
 ) -> Customer:
     """Merge the owners into the first, and give that customer all the addresses."""
-    customer, *others = owners
+    customer, *others = await erase_unrecognised(uow, owners)
     for other in others:
         await merge_customers(uow, customer, other)
     for address in addresses:

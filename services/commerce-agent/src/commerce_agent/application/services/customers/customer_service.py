@@ -7,23 +7,25 @@ import orjson
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
 from commerce_agent.application.services.customers.addresses import apply_edited_phone
+from commerce_agent.application.services.customers.erasure import (
+    erase_customer,
+    erase_private_contact,
+)
 from commerce_agent.application.services.customers.merge import merge_customers
-from commerce_agent.application.tasks import removal_task
+from commerce_agent.application.services.customers.private_contacts import require_no_open_order
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import (
     Customer,
-    CustomerBusy,
+    PrivateNumberFixed,
     SameCustomer,
     require_real_customer,
 )
-from commerce_agent.domain.events.customer_events import CustomerForgotten
 from commerce_agent.domain.events.order_events import OrderEvent
 from commerce_agent.domain.events.payment_events import PaymentEvent
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.customers.contact import ConsentSource, StopScope
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
 from shared.kernel.clock import Clock
-from shared.kernel.errors import Detail
 from shared.kernel.ids import TenantId
 
 
@@ -99,6 +101,8 @@ class CustomerService:
                 name=name, phone=phone, address=address, language=language, note=note, at=at
             )
             if "phone" in changed:
+                if customer.is_private:
+                    raise PrivateNumberFixed
                 await apply_edited_phone(uow, customer)
             if opted_out is not None:
                 customer.opt_out(at=at) if opted_out else customer.opt_in(at=at)
@@ -156,13 +160,17 @@ class CustomerService:
         Raises:
             CustomerNotFound: there is no such customer.
             SameCustomer: both ids are the same.
+            ContactHasOpenOrder: a customer with an open order would become private.
         """
         if customer_id == other_id:
             raise SameCustomer
         require_real_customer(customer_id, other_id)
         async with self.uow(tenant_id) as uow:
             target = await uow.customers.get(customer_id)
-            await merge_customers(uow, target, await uow.customers.get(other_id))
+            source = await uow.customers.get(other_id)
+            if target.is_private != source.is_private:
+                await require_no_open_order(uow, source if target.is_private else target)
+            await merge_customers(uow, target, source)
             await uow.commit()
         return target
 
@@ -170,7 +178,7 @@ class CustomerService:
         """Erase a customer with all content of their conversations, including staff messages.
 
         Finished orders remain for accounting, without name, number and address. A later message
-        from the same number creates a new customer.
+        from the same number creates a new customer, unless the contact is private.
 
         Raises:
             CustomerNotFound: there is no such customer.
@@ -179,7 +187,11 @@ class CustomerService:
         """
         require_real_customer(customer_id)
         async with self.uow(tenant_id) as uow:
-            await erase_customer(uow, await uow.customers.get(customer_id))
+            customer = await uow.customers.get(customer_id)
+            if customer.is_private:
+                await erase_private_contact(uow, customer, name=None)
+            else:
+                await erase_customer(uow, customer)
             await uow.commit()
 
     async def update_profile(
@@ -214,30 +226,6 @@ class CustomerService:
             done = None if effect is None else ToolResultStep(request=effect.request, result=result)
             await uow.commit(done)
         return result
-
-
-async def erase_customer(uow: UnitOfWork, customer: Customer) -> None:
-    """Erase a customer's conversations now, and files after the commit. Raises `CustomerBusy`."""
-    conversations = await uow.conversations.of_customers([customer.id])
-    if held := await uow.payments.find_unapplied(customer.id):
-        text = Detail(
-            "The shop still holds this customer's money on order %(number)s. Refund it first.",
-            number=(await uow.orders.get(held.order_id)).number,
-        )
-        raise CustomerBusy(text, reason="unapplied_money", payment_id=str(held.id))
-    basket = await uow.orders.find_draft(customer.id)
-    at = await uow.now()
-    if basket is not None:
-        basket.cancel(actor="platform", reason="The customer was forgotten", at=at)
-    await uow.flush()
-    files = await uow.customers.erase(customer, [each.id for each in conversations])
-    if files is None:
-        raise CustomerBusy
-    for path in files:
-        await uow.tx.enqueue(removal_task(path))
-    uow.tx.record(
-        CustomerForgotten(tenant_id=customer.tenant_id, occurred_at=at, customer_id=customer.id)
-    )
 
 
 async def recount_orders(uow: UnitOfWork, events: Sequence[OrderEvent | PaymentEvent]) -> None:

@@ -1,5 +1,6 @@
 """Merges two customers who are one person. Callers commit."""
 
+from commerce_agent.application.services.customers.private_contacts import close_private_chats
 from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
@@ -27,6 +28,7 @@ async def merge_customers(uow: UnitOfWork, target: Customer, source: Customer) -
     await _keep_older_basket(uow, target.id, source.id)
     await uow.orders.follow_customer(source=source.id, target=target.id)
     fill_missing_profile(target, source)
+    target.take_stricter_mode(source, at=await uow.now())
     await uow.customers.move_addresses(source=source, target=target)
     await uow.flush()
     await uow.price_lists.follow_customer(source=source.id, target=target.id)
@@ -35,6 +37,8 @@ async def merge_customers(uow: UnitOfWork, target: Customer, source: Customer) -
     await uow.broadcast_recipients.follow_customer(source=source.id, target=target.id)
     await uow.customers.count_orders([target.id])
     await uow.customers.remove(source)
+    if target.is_private:
+        await close_private_chats(uow, target)
 
 
 async def _merge_conversations(uow: UnitOfWork, target: Conversation, source: Conversation) -> None:

@@ -37,5 +37,7 @@ async def follow_address_change(
     for address in current:
         customer.add_address(address)
     await move_customer(uow, customer, former=former, current=current, moved_at=event.sent_at)
+    if customer.is_private:
+        return stored_result()
     conversation = await uow.conversations.open(channel.id, customer.id, address=event.chat)
     return stored_result(conversation.id)

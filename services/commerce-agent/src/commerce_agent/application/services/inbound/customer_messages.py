@@ -27,6 +27,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
     newest_edit,
     take_early_events,
 )
+from commerce_agent.application.services.inbound.private_contacts import PRIVATE
 from commerce_agent.application.services.inbound.references import resolve_references
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.unreadable_messages import ask_to_resend
@@ -101,6 +102,8 @@ class CustomerMessageIngestor:
             chat=chat,
             as_of=event.sent_at,
         )
+        if customer.is_private:  # since the handler looked, which it does without a lock
+            return ignored(PRIVATE)
         locked = chat.conversation or await uow.conversations.create(
             channel.id, customer.id, address=addresses[0]
         )

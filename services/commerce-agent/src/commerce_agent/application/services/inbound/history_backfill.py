@@ -118,7 +118,8 @@ class HistoryBackfillService:
             addresses = addresses_of(lid, phone_address)
             async with self.uow(channel.tenant_id) as uow:
                 customer = await find_or_create_customer(uow, channel.tenant_id, addresses)
-                await open_conversation(uow, channel, customer, addresses)
+                if not customer.is_private:
+                    await open_conversation(uow, channel, customer, addresses)
                 try:
                     await uow.commit()
                 except Conflict as error:

@@ -26,6 +26,7 @@ from commerce_agent.application.services.inbound.customer_messages import (
 from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
 )
+from commerce_agent.application.services.inbound.private_contacts import PRIVATE
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.send_statuses import apply_receipt
 from commerce_agent.application.tasks import schedule_download
@@ -65,6 +66,8 @@ class OutgoingMessageIngestor:
             customer = await find_or_create_customer(
                 uow, channel.tenant_id, addresses, as_of=event.sent_at
             )
+            if customer.is_private:
+                return ignored(PRIVATE)
             conversation = await open_conversation(uow, channel, customer, addresses)
             echo = await self._echo_by_text(uow, conversation, event)
             if echo is None:

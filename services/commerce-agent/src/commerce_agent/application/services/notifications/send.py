@@ -10,7 +10,7 @@ from commerce_agent.application.services.message_parts import text_parts, with_i
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.template import FilledTemplate
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.customer import Customer, RecipientOptedOut
+from commerce_agent.domain.entities.customer import ContactIsPrivate, Customer, RecipientOptedOut
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
@@ -105,6 +105,8 @@ async def notify(
 
 def respect_opt_out(customer: Customer) -> None:
     """Raise `RecipientOptedOut` if the customer may not be notified."""
+    if customer.is_private:
+        raise ContactIsPrivate
     if not customer.accepts_notifications:
         raise RecipientOptedOut
 

@@ -35,7 +35,11 @@ from shared.persistence.current_number import FROM_CURRENT_NUMBER
 from shared.persistence.metadata import sql_list
 from shared.persistence.unit_of_work import Transaction
 
-HAS_CONSENT: Final = "(k.marketing_consent_at IS NOT NULL AND NOT k.opted_out AND NOT k.blocked)"
+_IS_NOT_PRIVATE: Final = "k.ai_mode IS DISTINCT FROM 'private'"
+HAS_CONSENT: Final = (
+    "(k.marketing_consent_at IS NOT NULL AND NOT k.opted_out AND NOT k.blocked"
+    f" AND {_IS_NOT_PRIVATE})"
+)
 IS_PAID: Final = f"o.status IN ({sql_list(PAID_STATUSES)}) AND NOT o.is_test"
 
 _CHATS: Final = "conversations c WHERE c.tenant_id = :tenant AND c.customer_id = k.id"
@@ -75,7 +79,7 @@ _FILTERS: Final = {
     "silent_for_days": "NOT " + _wrote(within="make_interval(days => :silent_for_days)"),
 }
 _CUSTOMERS: Final = (
-    f"k.tenant_id = :tenant AND k.id <> '{WALK_IN}'"
+    f"k.tenant_id = :tenant AND k.id <> '{WALK_IN}' AND {_IS_NOT_PRIVATE}"
     f" AND (:channel IN ({TEST_CHANNELS}) OR {not_test_customer('k', 'id')})"
 )
 _HAS_ADDRESS: Final = (

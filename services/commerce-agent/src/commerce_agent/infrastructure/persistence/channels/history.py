@@ -33,8 +33,11 @@ not decrypted counts as unknown: the history may hold its readable version."""
 _LID_ONLY_ADDRESSES = text(
     """
     SELECT a.address FROM customer_aliases a
-    JOIN conversations c ON c.tenant_id = a.tenant_id AND c.customer_id = a.customer_id
-    WHERE a.tenant_id = :tenant AND c.channel_id = :channel AND a.address LIKE '%@lid'
+    LEFT JOIN conversations c
+      ON c.tenant_id = a.tenant_id AND c.customer_id = a.customer_id AND c.channel_id = :channel
+    WHERE a.tenant_id = :tenant AND a.address LIKE '%@lid'
+      AND (c.id IS NOT NULL OR a.customer_id = ANY(ARRAY(
+           SELECT id FROM customers WHERE tenant_id = :tenant AND ai_mode = 'private')))
       AND NOT EXISTS (SELECT FROM customer_aliases p WHERE p.tenant_id = a.tenant_id
                       AND p.customer_id = a.customer_id AND p.address LIKE '%@c.us')
     ORDER BY c.last_message_at DESC NULLS LAST LIMIT :limit

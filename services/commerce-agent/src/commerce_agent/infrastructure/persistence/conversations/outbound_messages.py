@@ -15,6 +15,7 @@ from commerce_agent.application.ports.conversations.send_store import (
     UnannouncedOrder,
 )
 from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import ContactIsPrivate
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from commerce_agent.infrastructure.persistence.conversations import send_status_sql as status_sql
 from commerce_agent.infrastructure.persistence.turns.questions import question_to_json
@@ -45,6 +46,7 @@ _ADD = Prepared(
     FROM jsonb_to_recordset(:bubbles) AS b (
         id uuid, seq bigint, body text, media jsonb, reply_to text, fallback jsonb, choices jsonb,
         is_generated boolean, question jsonb)
+    WHERE NOT is_private_chat(:tenant, :conversation)
     RETURNING created_at, EXISTS (SELECT FROM sends e WHERE {_UNPROMPTED_AND_WAITING}) AS is_held_up
     """,  # noqa: S608 - constants
     bubbles=JSONB,
@@ -146,7 +148,7 @@ class SqlSendStore:
         rows: list[dict[str, Any]] = [
             {
                 "id": SendId(new_id()),
-                "seq": conversation.next_send(),
+                "seq": conversation.out_seq + 1 + number,
                 "body": await self._body(conversation.channel_id, part),
                 "media": part.media and dict(part.media),
                 "reply_to": reply_to if number == 0 else None,
@@ -171,12 +173,17 @@ class SqlSendStore:
         }
         is_bulk = kind is SendKind.BROADCAST
         added = await _ADD.fetch(self._connection, values | {"bubbles": rows})
+        if rows and not added:
+            if kind is SendKind.STAFF:
+                raise ContactIsPrivate
+            return []
         if added and not is_bulk:
             conversation.record_activity(added[-1]["created_at"])
             if added[-1]["is_held_up"]:
                 for earlier in await self._connection.execute(_HOLDING_UP, values):
                     await self._tx.enqueue(send_task(earlier.id, conversation.id, earlier.seq))
         for row in rows:
+            conversation.next_send()
             task = send_task(row["id"], conversation.id, row["seq"], priority=-1 if is_bulk else 0)
             await self._tx.enqueue(task)
         return [row["id"] for row in rows]

@@ -16,13 +16,15 @@ from shared.kernel.ids import ConversationId, TenantId
 from shared.media.kinds import is_private
 from shared.persistence.metadata import sql_list
 
+HAS_OPEN_ORDER_SQL: Final = f"""
+    EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer
+            AND (status IN ({sql_list(IN_PROGRESS_STATUSES)}) OR proof_at IS NOT NULL))
+    OR EXISTS (SELECT FROM unmatched_proofs WHERE tenant_id = :tenant
+               AND customer_id = :customer AND dismissed_at IS NULL AND NOT is_test)
+"""  # noqa: S608 - constants
 _BUSY: Final = text(
     f"""
-    SELECT EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer
-                   AND (status IN ({sql_list(IN_PROGRESS_STATUSES)})
-                        OR proof_at IS NOT NULL))
-        OR EXISTS (SELECT FROM unmatched_proofs WHERE tenant_id = :tenant
-                   AND customer_id = :customer AND dismissed_at IS NULL AND NOT is_test)
+    SELECT {HAS_OPEN_ORDER_SQL}
         OR EXISTS (SELECT FROM returns r JOIN orders o ON o.tenant_id = :tenant AND o.id = order_id
                    WHERE r.tenant_id = :tenant AND o.customer_id = :customer
                      AND r.status IN ('requested', 'approved', 'received'))
@@ -213,7 +215,8 @@ _ANONYMISE_CUSTOMER: Final = """
     UPDATE customers SET name = NULL, phone = NULL, address = NULL, language = NULL, note = NULL,
                          marketing_consent_source = NULL, marketing_consent_at = NULL,
                          marketing_withdrawn_at = NULL, former_addresses = NULL, moved_at = NULL,
-                         written_language = NULL, version = version + 1
+                         written_language = NULL, ai_mode = NULL, private_since = NULL,
+                         private_until = NULL, version = version + 1
     WHERE tenant_id = :tenant AND id = :customer
 """
 _DELETE_CUSTOMER: Final = """

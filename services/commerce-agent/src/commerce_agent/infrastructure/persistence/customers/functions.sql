@@ -66,3 +66,28 @@ LANGUAGE sql STABLE AS $$
          WHERE tenant_id = $1 AND address = substr($2, 2) || '@c.us'),
         (SELECT id FROM customers WHERE tenant_id = $1 AND phone = $2 ORDER BY id LIMIT 1))
 $$;
+
+-- Check whether a chat's contact is private.
+CREATE FUNCTION is_private_chat(p_tenant uuid, p_conversation uuid) RETURNS boolean
+LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    RETURN (
+        SELECT ai_mode FROM customers WHERE tenant_id = p_tenant AND id = (
+            SELECT customer_id FROM conversations
+            WHERE tenant_id = p_tenant AND id = p_conversation)
+    ) IS NOT DISTINCT FROM 'private';
+END
+$$;
+
+-- Cancel the queued messages of a private contact's locked chat. What they answered does not wait
+-- again.
+CREATE FUNCTION cancel_private_sends(p_tenant uuid, p_conversation uuid) RETURNS void
+LANGUAGE sql AS $$
+    UPDATE sends SET state = 'cancelled', ended_at = platform_now(), error_code = CASE
+        WHEN kind IN ('broadcast', 'follow_up') THEN 'opted_out' ELSE 'contact_is_private' END
+    WHERE tenant_id = p_tenant AND conversation_id = p_conversation AND state = 'pending';
+    UPDATE messages SET answered_how = 'refused', answered_by = NULL
+    WHERE tenant_id = p_tenant AND conversation_id = p_conversation AND answered_by IN (
+        SELECT reply_id FROM sends WHERE tenant_id = p_tenant AND conversation_id = p_conversation
+        GROUP BY reply_id HAVING bool_and(state = 'cancelled'));
+$$;

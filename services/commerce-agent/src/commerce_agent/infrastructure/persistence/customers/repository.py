@@ -61,10 +61,10 @@ _INSERT = Prepared(
     """
     INSERT INTO customers (tenant_id, id, version, name, phone, address, language, note, opted_out,
                            blocked, marketing_consent_source, marketing_consent_at,
-                           marketing_withdrawn_at, written_language, ai_mode)
+                           marketing_withdrawn_at, written_language, ai_mode, private_since)
     VALUES (:tenant, :id, :version, :name, :phone, :address, :language, :note, :opted_out, :blocked,
             :marketing_consent_source, :marketing_consent_at, :marketing_withdrawn_at,
-            :written_language, :ai_mode)
+            :written_language, :ai_mode, :private_since)
     """
 )
 _CLAIM_ADDRESS = Prepared(
@@ -124,10 +124,14 @@ class SqlCustomerRepository(TenantStore):
     async def find_by_addresses(self, addresses: Iterable[str]) -> tuple[Customer, ...]:
         wanted = sorted(set(addresses))
         await lock_names(self._connection, *address_lock_names(self._tenant_id, wanted))
+        return tuple(map(self._identity_map.load, await self.owners_of(wanted)))
+
+    async def owners_of(self, addresses: Sequence[str]) -> tuple[Customer, ...]:
         owners = select(customer_aliases.c.customer_id).where(
-            customer_aliases.c.tenant_id == self._tenant_id, customer_aliases.c.address.in_(wanted)
+            customer_aliases.c.tenant_id == self._tenant_id,
+            customer_aliases.c.address.in_(addresses),
         )
-        return tuple(await self._select(customers.c.id.in_(owners)))
+        return tuple(await self._read(customers.c.id.in_(owners)))
 
     async def record_move(self, customer: Customer, former: Sequence[str], *, at: datetime) -> None:
         await self._connection.execute(
@@ -198,13 +202,16 @@ class SqlCustomerRepository(TenantStore):
         return self._identity_map.settle()
 
     async def _select(self, where: Any) -> Sequence[Customer]:
+        return [self._identity_map.load(each) for each in await self._read(where)]
+
+    async def _read(self, where: Any) -> Sequence[Customer]:
         query = (
             select(*CUSTOMER_COLUMNS)
             .where(customers.c.tenant_id == self._tenant_id, where)
             .order_by(customers.c.id)
         )
         rows = (await self._connection.execute(query)).mappings()
-        return [self.track(row) for row in rows]
+        return [_to_customer(row) for row in rows]
 
     async def _save_addresses(self, customer: Customer, *, known: Sequence[str]) -> None:
         key = {"tenant": self._tenant_id, "customer": customer.id}

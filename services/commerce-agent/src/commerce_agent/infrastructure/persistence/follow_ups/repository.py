@@ -31,7 +31,10 @@ from commerce_agent.infrastructure.persistence.tables import conversations, mess
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.mapping import from_row, to_row
 
-_OBSTACLE: Final = text("SELECT follow_up_obstacle(:tenant, :follow_up)")
+_OBSTACLE: Final = text(
+    "SELECT CASE WHEN is_private_chat(:tenant, :conversation) THEN 'opted_out'"
+    " ELSE follow_up_obstacle(:tenant, :follow_up) END"
+)
 # WhatsApp's timestamps have whole seconds.
 _RATING_QUESTION: Final = text(
     """
@@ -105,7 +108,11 @@ class SqlFollowUpRepository(OneRowRepository[FollowUp]):
         return found
 
     async def find_obstacle(self, follow_up: FollowUp) -> SkipReason | None:
-        values = {"tenant": self._tenant_id, "follow_up": follow_up.id}
+        values = {
+            "tenant": self._tenant_id,
+            "follow_up": follow_up.id,
+            "conversation": follow_up.conversation_id,
+        }
         reason = await self._connection.scalar(_OBSTACLE, values)
         return SkipReason(reason) if reason else None
 

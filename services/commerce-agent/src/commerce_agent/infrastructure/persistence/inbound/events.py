@@ -14,10 +14,15 @@ from commerce_agent.application.ports.inbound import (
     ReceivedEvent,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.infrastructure.persistence.customers.private_contacts import (
+    EVER_PRIVATE_IDS_SQL,
+    HAD_PRIVATE_CONTACT_SQL,
+)
 from shared.channels.webhooks import SOURCES
 from shared.kernel.ids import ChannelId, InboxId, new_id
 from shared.messaging.port import Queue, Task
 from shared.persistence.driver.prepared import Prepared
+from shared.persistence.metadata import sql_list
 from shared.persistence.tables import inbox_events
 from shared.persistence.unit_of_work import Transaction
 
@@ -45,10 +50,18 @@ _UNSETTLED = Prepared(
 )
 """Bodies are not parsed before they are stored, so they are searched for the address's digits."""
 _SETTLE = Prepared(
-    """
-    UPDATE inbox_events SET state = :state, reason = :reason, processed_at = platform_now()
+    f"""
+    UPDATE inbox_events SET state = :state, reason = :reason, processed_at = platform_now(),
+        body = CASE
+            WHEN source NOT IN ({sql_list(SOURCES)}) OR NOT {HAD_PRIVATE_CONTACT_SQL} THEN body
+            WHEN :state = 'parked' AND NOT EXISTS (
+                SELECT FROM customer_aliases a
+                WHERE a.tenant_id = :tenant AND a.customer_id = ANY(ARRAY({EVER_PRIVATE_IDS_SQL}))
+                  AND position(convert_to(split_part(a.address, '@', 1), 'UTF8') IN body) > 0
+            ) THEN body
+            ELSE '' END
     WHERE tenant_id = :tenant AND id = :event AND state = 'received' RETURNING id
-    """
+    """  # noqa: S608 - constants
 )
 
 
@@ -111,7 +124,7 @@ class SqlInbox:
         return True
 
 
-def to_received_event(row: Mapping[str, Any]) -> ReceivedEvent:
+def to_received_event(row: Mapping[str, Any], *, may_be_private: bool = False) -> ReceivedEvent:
     """Read a row of ``inbox_events``."""
     return ReceivedEvent(
         id=row["id"],
@@ -122,6 +135,7 @@ def to_received_event(row: Mapping[str, Any]) -> ReceivedEvent:
         received_at=row["received_at"],
         is_settled=row["state"] != "received",
         source=row["source"],
+        may_be_private=may_be_private,
     )
 
 

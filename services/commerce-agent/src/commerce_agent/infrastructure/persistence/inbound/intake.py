@@ -13,6 +13,9 @@ from commerce_agent.infrastructure.persistence.channels.repository import SqlCha
 from commerce_agent.infrastructure.persistence.conversations.repository import (
     SqlConversationRepository,
 )
+from commerce_agent.infrastructure.persistence.customers.private_contacts import (
+    HAD_PRIVATE_CONTACT_SQL,
+)
 from commerce_agent.infrastructure.persistence.customers.repository import (
     SqlCustomerRepository,
     address_lock_names,
@@ -45,7 +48,8 @@ _EVENT: Final = _Columns(inbox_events, "e")
 _CHANNEL: Final = _Columns(channels, "c", start=_EVENT.end)
 _FIND_EVENT: Final = Prepared(
     f"""
-    SELECT {_EVENT.sql}, {_CHANNEL.sql} FROM inbox_events e
+    SELECT {_EVENT.sql}, {_CHANNEL.sql}, {HAD_PRIVATE_CONTACT_SQL} AS may_be_private
+    FROM inbox_events e
     LEFT JOIN channels c ON c.tenant_id = e.tenant_id AND c.id = e.endpoint_id
     WHERE e.tenant_id = :tenant AND e.id = :event
     """  # noqa: S608 - our own column names
@@ -109,7 +113,7 @@ class SqlIntake:
             if channel := _CHANNEL.read(row):
                 self._channels.track(channel)
             if event := _EVENT.read(row):
-                return to_received_event(event)
+                return to_received_event(event, may_be_private=row["may_be_private"])
         return None
 
     async def lock_chat(

@@ -8,6 +8,8 @@ from typing import Any, Final
 
 from sqlalchemy import DateTime, and_, case, func, or_, select, text, tuple_
 
+from commerce_agent.domain.services.inbound.alias_rules import needs_look_up
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.tables import (
     conversations,
@@ -69,15 +71,28 @@ async def unprocessed_messages(
     for row in await execute(stored.where(key.in_(list(found)))):  # another delivery was processed
         del found[row.channel_id, row.native_id]
     chats = await _chats(tx, visibility, [event for event, _, _ in found.values()])
+    private = await _private_addresses(tx)
     shown = []
     for event, channel, received_at in found.values():
         chat = chats.get((channel.id, event.chat)) or chats.get((channel.id, event.alternate))
+        is_unidentified = needs_look_up(event.chat, event.alternate) and not (chat and chat.phone)
+        if private and (is_unidentified or private & {event.chat, event.alternate}):
+            continue
         if (chat.is_visible and not chat.blocked) if chat else visibility == EVERYTHING:
             phone = phone_of(event.chat) or phone_of(event.alternate or "") or (chat and chat.phone)
             phone = None if channel.kind == ChannelKind.SIMULATOR else phone
             name = (chat and chat.name) or event.push_name
             shown.append(UnprocessedMessage(event, received_at, name, phone))
     return shown[:MAX_SHOWN]
+
+
+async def _private_addresses(tx: Transaction) -> set[str]:
+    query = (
+        select(customer_aliases.c.address)
+        .join(customers)
+        .where(customers.c.tenant_id == tx.tenant_id, customers.c.ai_mode == AiMode.PRIVATE.value)
+    )
+    return set(await tx.connection.scalars(query))
 
 
 def _incoming(webhooks: Sequence[Any], numbers: Sequence[Any]) -> Iterator[tuple[Any, Any]]:

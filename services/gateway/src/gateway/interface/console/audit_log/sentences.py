@@ -53,6 +53,7 @@ ACTIONS: Final = {
     "shop_data.exported": N_("%(actor)s exported all of the shop's data."),
     "price_list.assigned": N_("%(actor)s gave a customer the price list %(name)s."),
     "price_list.unassigned": N_("%(actor)s took a customer off the price list %(name)s."),
+    "customer.ai_mode_changed": N_("%(actor)s changed what the AI does for a contact."),
     "customer.erased": N_("%(actor)s erased a customer."),
     "customer.consent_given": N_("%(actor)s recorded that a customer wants offers."),
     "customer.consent_withdrawn": N_("%(actor)s recorded that a customer wants no more offers."),
