@@ -45,7 +45,16 @@
 #ifndef SEND
 #define SEND 1          /* 0 = a committed reply counts as sent (checks the turn side alone) */
 #endif
+#ifndef MODES
+#define MODES 0         /* 1 = the AI mode changes to assist, and perhaps back */
+#endif
 /* rules */
+#ifndef FIX_MODE        /* a turn reads the mode, because its message may have met the old one */
+#define FIX_MODE 1
+#endif
+#ifndef FIX_STOP        /* a change of mode pauses a conversation whose reply is in progress */
+#define FIX_STOP 1
+#endif
 #ifndef FIX_RETURN      /* return to AI raises the generation of the turn entry */
 #define FIX_RETURN 1
 #endif
@@ -104,6 +113,7 @@
 
 #define AI 0
 #define PERSON 1
+#define ASSISTED 2
 #define GONE 9          /* lease of a dead or finished holder: it will run out */
 #define PENDING 1
 #define SENDING 2
@@ -117,6 +127,7 @@
 byte stored, answered, revoked, staffans;   /* bit masks over messages */
 byte nseq;                                  /* inbound_seq */
 byte owner = AI, oepoch;
+bit  assist, chosen;                        /* the stored mode; ghost: its change has returned */
 byte crashes, stalls, lies, hintfaults;
 
 bit  q_ex, q_due, q_pub; byte q_id, q_gen, q_lease, q_hint, q_att;   /* the keyed turn entry */
@@ -215,7 +226,8 @@ read:
   if
   :: atomic { !FRESH -> goto lost }
   :: atomic { FRESH && owner != AI -> goto finish }
-  :: atomic { FRESH && owner == AI ->
+  :: atomic { FRESH && owner == AI && FIX_MODE && assist -> owner = ASSISTED; oepoch++; goto finish }
+  :: atomic { FRESH && owner == AI && !(FIX_MODE && assist) ->
        oe = oepoch; seq = nseq; rd = UNANSWERED;
        if
        :: rd == 0 -> goto finish
@@ -327,6 +339,7 @@ inline later() { if :: s[i].lease == me -> s[i].lease = 0; s[i].due = 0; ORDERLY
 inline rowdone() { s[i].oep = 0; s[i].row = 0; s[i].due = 0; s[i].lease = 0; s[i].pub = 0 }
 inline claimed() {
 #if !KIND
+  assert(!chosen);                                                    /* (c) */
   assert(owner == AI && oepoch == s[i].oep);                          /* (c) */
   assert((s[i].cov & ~revoked) != 0);                                 /* (c) */
 #endif
@@ -522,12 +535,30 @@ proctype Staff() {
   atomic { owner = PERSON; oepoch++ };
   if :: atomic { answered = answered | stored; staffans = staffans | stored } :: skip fi;
   if :: skip :: goto endstaff fi;
-  atomic { owner = AI; oepoch++;
+  atomic { owner = (assist -> ASSISTED : AI); oepoch++;
 #if FIX_RETURN
     if :: UNANSWERED != 0 -> upsert() :: else fi
 #endif
   };
 endstaff: skip
+}
+#endif
+#if MODES
+proctype Mode() {
+  bit found; byte j;
+  assist = 1;
+  atomic { found = (UNANSWERED != 0);
+    do :: j < ns -> found = (found || !TERMINAL(j)); j++ :: else -> break od; j = 0 };
+  atomic { if :: FIX_STOP && found && owner == AI -> owner = ASSISTED; oepoch++ :: else fi;
+    found = 0; chosen = 1 };
+  if :: skip :: goto endmode fi;
+  atomic { assist = 0; chosen = 0 };
+  atomic {
+    if
+    :: owner == ASSISTED -> owner = AI; oepoch++; if :: UNANSWERED != 0 -> upsert() :: else fi
+    :: else
+    fi };
+endmode: skip
 }
 #endif
 
@@ -541,6 +572,7 @@ end: timeout -> d_step {
          if :: s[k].st == SENT || s[k].st == FAILED -> covered = covered | s[k].cov :: else fi; k++
     :: else -> break
     od;
+    assert(assist || owner != ASSISTED);                              /* (f) */
     assert(!q_ex);                                                    /* (f) */
     assert(owner != AI || (stored & ~revoked & ~staffans & ~covered) == 0)    /* (a) */
   }
@@ -572,6 +604,9 @@ init {
 #endif
 #endif
     run Customer();
+#if MODES
+    run Mode();
+#endif
 #if REVOKE
     run Revoker();
 #endif

@@ -5,6 +5,8 @@ product and fails when the code breaks that one rule. A test's name begins with 
 bug that the model can plant. The code keeps the rules in these places:
 
 - RETURN: `ConversationService.return_to_ai`
+- MODE: `TurnContextLoader`
+- STOP: `AiModeService.follow_number`
 - CANCEL: `take_back_reply()` in the first migration
 - JOURNAL: `TurnContextLoader` leaves it open, `take_back_reply()` opens it again
 - ROWID: `finish_task()`, `enqueue_task()`
@@ -114,6 +116,27 @@ async def test_return_makes_the_waiting_message_due_again(platform: SteppedPlatf
     assert [row["kind"] for row in await platform.queued(CRM)] == [TURN]
     await platform.drain()
     assert await platform.bubbles() == ["Jawaban untuk: halo"]
+
+
+async def test_mode_is_read_by_a_turn_whose_message_missed_it(platform: SteppedPlatform) -> None:
+    """MODE: the message was stored under the old mode, after the change had looked for replies."""
+    await platform.hears("halo")
+    await platform.db.execute("UPDATE channels SET ai_mode = 'assist'")
+
+    await platform.drain()
+
+    assert await platform.bubbles() == []
+
+
+async def test_stop_cancels_a_reply_from_before_the_mode(platform: SteppedPlatform) -> None:
+    """STOP: the reply is committed, so no turn reads the mode again."""
+    await replied(platform, "halo")
+
+    await platform.set_mode("assist")
+    await platform.send_all()
+
+    assert platform.waha.texts() == []
+    assert await platform.answered() == {"halo": None}
 
 
 async def test_cancel_makes_the_messages_of_a_void_reply_due_again(

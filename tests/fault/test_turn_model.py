@@ -23,7 +23,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.faults.spin_model import ALONE, BUGS, CALM, RULES, TURN, Case
+from tests.support.faults.spin_model import ALONE, BUGS, CALM, MODES, RULES, TURN, Case
 
 __test__ = all(map(shutil.which, ("spin", "gcc")))
 
@@ -38,6 +38,7 @@ HOLDS = (
     Case("turn, hints", (*TURN, "HINTS=1", "FIX_REPOST=0", "CRASHES=0")),
     Case("turn, hints lost", (*TURN, *CALM, "HINTS=1", "HINTFAULTS=1")),
     Case("sending", CALM),
+    Case("sending, the mode changes", MODES),
     Case("sending, a messenger dies", ALONE),
     Case("sending, dead letters", (*ALONE, "ATTEMPTS=2", "CRASHES=2")),
     Case("notices", (*ALONE, "KIND=1")),

@@ -14,7 +14,7 @@ PLANTED_FAULTS = {case.name for case in BUGS}
 
 
 def test_every_rule_of_the_model_has_a_run_that_needs_it() -> None:
-    assert len(MODEL_RULES) == 17
+    assert len(MODEL_RULES) == 19
     assert {case.name for case in RULES} == MODEL_RULES - {"REVOKE"}
 
 

@@ -264,3 +264,27 @@ async def test_a_delivered_cod_order_blocks_once_the_shop_has_advanced_its_money
 
     await store.post(f"/orders/{order['id']}/refund", amount=20_000)
     assert await blockers("0133") == {"Refunds and exchanges before a courier paid"}
+
+
+async def test_ai_modes_block_until_the_ai_may_answer_everyone(store, blockers, gateway_db):
+    body = {"kind": "waha", "name": "HP", "base_url": "http://waha.example", "ai_mode": "assist"}
+    number = await store.must("POST", "/channels", body)
+    url = f"/channels/{number['id']}"
+    demo = {"Numbers that the demo model may not answer"}
+    assert await blockers("0154") == {"Numbers on which the AI does not answer everyone"} | demo
+
+    await store.must("PATCH", url, {"ai_mode": "answer"})
+    assert await blockers("0154") == demo
+    await store.must("PATCH", url, {"allows_demo_model": True})
+    assert await blockers("0154") == set()
+
+    await rows.a_conversation(gateway_db, store.shop.id, store.shop.channel_id)
+    for change in (
+        "UPDATE customers SET ai_mode = 'assist' WHERE tenant_id = $1",
+        "UPDATE conversations SET owner_reason = 'the AI only assists' WHERE tenant_id = $1",
+    ):
+        await gateway_db.execute(change, store.shop.id)
+    assert await blockers("0154") == {
+        "Contacts whom the AI does not always answer",
+        "Chats that an AI mode has paused",
+    }

@@ -20,12 +20,14 @@ from commerce_agent.application.ports.channels import (
     FileReference,
     SessionState,
 )
+from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
 from commerce_agent.bootstrap import Container, assemble
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.cache.memory import MemoryCache
@@ -107,6 +109,20 @@ class ChatEnv:
     @property
     def people(self) -> ConversationService:
         return self.container.conversations
+
+    @property
+    def modes(self) -> AiModeService:
+        return AiModeService(self.people.uow, self.people.announcements)
+
+    async def set_mode(self, mode: str, *, allows_demo_model: bool = True, **more: bool) -> None:
+        await self.modes.set_number_mode(
+            self.tenant,
+            self.channel,
+            AiMode(mode),
+            allows_demo_model=allows_demo_model,
+            actor="rina",
+            **more,
+        )
 
     async def deliver(
         self,

@@ -7,6 +7,7 @@ TURN = ("SEND=0",)
 CALM = ("CRASHES=0", "STALLS=0")
 
 ALONE = ("WORKERS=1", "STAFF=0", "REVOKE=0")
+MODES = (*CALM, "MODES=1", "WORKERS=1", "MESSENGERS=1", "LIES=0")
 
 EVERYTHING_ENDED = "!(q_ex)"
 
@@ -36,6 +37,8 @@ class Case:
 
 RULES = (
     Case("RETURN", TURN, NOTHING_DUE_DELETED),
+    Case("MODE", MODES, "!(chosen)"),
+    Case("STOP", MODES, "!(chosen)"),
     Case("CANCEL", CALM, NOTHING_UNANSWERED),
     Case("JOURNAL", TURN, EFFECT_ONCE),
     Case("ROWID", TURN, NOTHING_DUE_DELETED),

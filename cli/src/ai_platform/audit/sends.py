@@ -79,6 +79,36 @@ RULES = (
             """,
     ),
     Rule(
+        name="send-against-mode",
+        promise="No AI message is claimed while the number or contact only assists, or is private.",
+        # Earlier modes are not stored, so only sends since the last change are checked.
+        query="""
+            SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
+                   'claimed against the AI mode' AS detail
+            FROM sends s
+            JOIN conversations c ON c.tenant_id = s.tenant_id AND c.id = s.conversation_id
+            JOIN channels n ON n.tenant_id = c.tenant_id AND n.id = c.channel_id
+            JOIN customers k ON k.tenant_id = c.tenant_id AND k.id = c.customer_id
+            WHERE s.tenant_id = ANY(:tenants) AND s.kind IN ('ai', 'holding')
+              AND s.claimed_at IS NOT NULL
+              AND (coalesce(k.ai_mode, n.ai_mode) IN ('assist', 'private')
+                   OR n.awaits_private_contacts)
+              AND NOT EXISTS (
+                  SELECT FROM domain_events d WHERE d.tenant_id = s.tenant_id
+                  AND d.occurred_at > s.claimed_at - interval '1 minute'
+                  AND d.name = 'channel.updated' AND d.body->>'channel_id' = n.id::text)
+              AND NOT EXISTS (
+                  SELECT FROM domain_events d WHERE d.tenant_id = s.tenant_id
+                  AND d.occurred_at > s.claimed_at - interval '1 minute'
+                  AND d.name IN ('customer.updated', 'customer.forgotten')
+                  AND d.body->>'customer_id' = k.id::text)
+              AND NOT EXISTS (
+                  SELECT FROM domain_events d WHERE d.tenant_id = s.tenant_id
+                  AND d.occurred_at >= s.claimed_at AND d.name = 'conversation.merged'
+                  AND d.body->>'conversation_id' = c.id::text)
+            """,
+    ),
+    Rule(
         name="send-after-revocation",
         promise="No AI message is claimed after all the messages it answers were revoked.",
         query="""

@@ -22,6 +22,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, JSONPATH
 
+from commerce_agent.domain.entities.conversation import ASSISTED
 from commerce_agent.domain.services.delivery.regions import official_regions
 from commerce_agent.infrastructure.persistence.bank_lines.tables import bank_lines
 from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcasts
@@ -32,10 +33,10 @@ from commerce_agent.infrastructure.persistence.payments.tables import (
     unmatched_proofs,
 )
 from commerce_agent.infrastructure.persistence.returns.tables import returns
-from commerce_agent.infrastructure.persistence.tables import conversations, variants
+from commerce_agent.infrastructure.persistence.tables import conversations, customers, variants
 from commerce_agent.infrastructure.persistence.tenants.members import memberships
 from shared.health.restores import HAS_OPEN_REVIEW_SQL
-from shared.persistence.tables import installation, tenants
+from shared.persistence.tables import channels, installation, tenants
 from shared.standby.gate import InstallationState
 
 OLDEST_TESTED: Final = "0109"
@@ -43,7 +44,7 @@ OLDEST_TESTED: Final = "0109"
 SAFE_REVISIONS: Final = frozenset(
     """0112 0115 0118 0119 0120 0122 0123 0125 0126 0127 0128 0129 0130 0131 0132 0133
     0134 0135 0137 0139 0140 0141 0142 0143 0146 0148 0150 0151 0152 0153 0154
-    0155 0156 0157 0158 0159 0160 0161 0162 0163 0164""".split()  # noqa: SIM905
+    0155 0156 0157 0159 0160 0161 0162 0163 0164""".split()  # noqa: SIM905
 )
 """An older release ignores and keeps what these add."""
 
@@ -75,6 +76,12 @@ def _has_misread_region() -> ColumnElement[bool]:
 
 
 _TODAY: Final = cast(func.timezone(tenants.c.timezone, func.platform_now()), Date)
+_HAS_DEMO_MODEL: Final[ColumnElement[bool]] = literal_column(
+    """(SELECT l.provider = 'offline' FROM llm_configs l
+        WHERE l.name = tenants.llm_config_name AND l.active
+          AND coalesce(l.tenant_id, tenants.id) = tenants.id
+        ORDER BY l.tenant_id NULLS LAST, l.version DESC LIMIT 1)"""
+)
 
 BLOCKERS: Final = (
     Blocker("0110", "Replacement orders with a discount for each line", "refund other amounts",
@@ -135,4 +142,17 @@ BLOCKERS: Final = (
     Blocker("0149", "Bank lines that are linked to the books",
             "not erase their payers' names, nor free them when a payment is reversed",
             bank_lines.c.is_explained.is_(True), "Undo them, which reverses what they booked."),
+    Blocker("0158", "Numbers on which the AI does not answer everyone", "answer every chat",
+            (channels.c.ai_mode != "answer") | channels.c.awaits_private_contacts,
+            "Pause the AI, finish choosing private contacts, and set their AI mode to answer."),
+    Blocker("0158", "Numbers that the demo model may not answer", "let it answer",
+            channels.c.ai_mode.is_not(None) & ~channels.c.allows_demo_model
+            & (channels.c.kind != "simulator") & _HAS_DEMO_MODEL,
+            "Connect a real model, or allow the demo model."),
+    Blocker("0158", "Contacts whom the AI does not always answer", "store and answer their chats",
+            customers.c.ai_mode != "answer",
+            "Remove their AI mode, and block those who must get no reply."),
+    Blocker("0158", "Chats that an AI mode has paused", "never return them to the AI",
+            (conversations.c.owner_reason == ASSISTED) & conversations.c.ai_returns_at.is_(None),
+            "Save their number's AI mode as answer, and let the workers run for a minute."),
 )  # fmt: skip

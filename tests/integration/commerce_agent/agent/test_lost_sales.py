@@ -266,3 +266,12 @@ async def test_asking_how_to_pay_before_any_basket_is_still_a_lost_sale(a_shop):
         await shop.declines()
 
         assert await shop.review(says(PRICE)) == [("price", "", 0)]
+
+
+async def test_a_chat_that_the_ai_mode_leaves_to_staff_is_no_lost_sale(a_shop):
+    async with a_shop() as shop:
+        await shop.fills_basket()
+        await shop.env.set_mode("assist")
+        await shop.env.drain()
+
+        assert await shop.review(PRICE) == []

@@ -232,3 +232,15 @@ async def test_a_shop_without_its_model_pauses_and_staff_see_why(open_shop: Open
             "SELECT description FROM tickets"
         )
         assert len(await chat_env.bubbles()) == 1, "the hand-over line"
+
+
+async def test_the_demo_model_is_no_fallback_against_the_ai_mode(open_shop: OpenShop) -> None:
+    async with open_shop(ScriptedModel(otherwise=ModelUnavailable())) as chat_env:
+        await chat_env.db.execute(
+            "UPDATE llm_configs SET fallbacks = '[\"offline\"]' WHERE name = 'scripted'"
+        )
+        await chat_env.set_mode("answer", allows_demo_model=False)
+        await chat_env.hears("harga es kopi susu gula aren?")
+
+        assert await chat_env.do(await chat_env.claim("conversation.turn")) == "postponed"
+        assert await chat_env.bubbles("ai") == []

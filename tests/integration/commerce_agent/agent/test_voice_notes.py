@@ -228,3 +228,17 @@ async def test_the_operators_transcription_model_comes_first(open_chat, server):
         await connect(customer, "groq", f"http://{server.host}/openai/v1")
         assert await transcribed(customer, "halo") == {"text": "halo"}
         assert await usage(customer) == []
+
+
+async def test_a_voice_note_waits_until_the_ai_mode_lets_a_model_read(open_chat, server):
+    async with open_chat() as customer:
+        await customer.chat_env.set_mode("assist", awaits_private_contacts=True)
+        await customer.sends(voice_note("halo"))
+        await customer.run("message.file")
+        assert await customer.run("message.transcribe") == "postponed"
+        assert server.forms == []
+
+        await customer.chat_env.set_mode("assist", awaits_private_contacts=False)
+        await customer.chat_env.db.jump(61)
+        await customer.run("message.transcribe")
+        assert await customer.transcript() == {"text": "halo"}

@@ -264,6 +264,7 @@ async def get_assistant(request: Request) -> StaffAssistant:
     container = get_container(request)
     helpdesk = await helpdesk_for(request)
     return StaffAssistant(
+        uow=container.unit_of_work,
         conversations=helpdesk.conversation_queries,
         tenants=container.tenant_queries,
         readings=helpdesk.readings,

@@ -78,8 +78,9 @@ def build_conversations(resources: Resources) -> ConversationServices:
     graph = GraphClients(
         resources.keys, settings.outbound_hosts, settings.waha.waha_timeout_seconds
     )
+    ai_modes = AiModeService(uow, announcements)
     return ConversationServices(
-        channels=ChannelService(uow, resources.keys, utc_now),
+        channels=ChannelService(uow, resources.keys, utc_now, follow_mode=ai_modes.follow_number),
         channel_queries=channels,
         sessions=WhatsAppSessions(uow, resources.keys, _open_waha(settings), resources.addresses),
         simulator=SimulatorService(
@@ -98,7 +99,7 @@ def build_conversations(resources: Resources) -> ConversationServices:
         ticket_boards=TicketBoardService(uow),
         notices=NotificationTemplateService(uow),
         ai_pause=AiPauseService(uow, announcements),
-        ai_modes=AiModeService(uow, announcements),
+        ai_modes=ai_modes,
         whatsapp_templates=WhatsAppTemplateService(uow, MetaTemplateCatalog(graph)),
     )
 

@@ -149,6 +149,15 @@ async def _on_cloud_api(story: Story, change: str) -> set[str]:
     return {f"send:{story.bubbles[1]}"}
 
 
+@plant("send-against-mode")
+async def the_ai_wrote_on_a_number_that_only_assists(story: Story) -> set[str]:
+    await story.db.execute(
+        "UPDATE channels SET ai_mode = 'assist' WHERE tenant_id = $1", story.tenant
+    )
+    await story.db.execute("UPDATE sends SET kind = 'notice' WHERE id = $1", story.bubbles[1])
+    return {f"send:{story.bubbles[0]}"}
+
+
 async def _owner_changed(story: Story, name: str) -> set[str]:
     await story.owner_changes(name, 15, owner_epoch=2)
     (event,) = await _events(story, name)

@@ -208,3 +208,12 @@ async def test_a_correction_is_judged_by_one_counted_call_or_else_becomes_knowle
     await db.execute("UPDATE tenants SET llm_config_name = 'offline' WHERE id = $1", chat.shop.id)
     assert (await chat.ask(correct, text="Buka jam 8.")).json()["kind"] == "knowledge"
     assert len(chat.jobs.llm.requests) == 1
+
+
+async def test_no_help_reads_a_chat_against_the_ai_mode(chat, gateway_db, shop):
+    await gateway_db.execute(
+        "UPDATE channels SET awaits_private_contacts = true WHERE tenant_id = $1", shop.id
+    )
+
+    for action, body in (("summary", {}), ("suggest-reply", {}), ("translate-text", {"text": "a"})):
+        assert (await chat.ask(action, **body)).json()["code"] == "chat_hidden_from_models"

@@ -19,7 +19,7 @@ async def connect_number(gateway_db, shop):
 async def banners(http, headers, page="home"):
     response = await http.get(f"/console/{page}", headers=headers)
     assert response.status_code == 200
-    return re.findall(r'id="(demo-model|play-money)"', response.text)
+    return re.findall(r'id="(demo-model|needs-real-model|play-money)"', response.text)
 
 
 async def test_the_banners_show_only_while_a_number_is_connected(
@@ -86,3 +86,23 @@ async def test_play_money_keeps_the_payment_step_open(
 
     assert ("with a live key" in checklist) is is_play_money
     assert ("play-money" in await banners(http, owner)) is is_play_money
+
+
+@pytest.mark.parametrize(
+    ("mode", "is_allowed", "shown"),
+    [
+        ("assist", False, []),
+        ("answer", False, ["needs-real-model"]),
+        ("answer", True, ["demo-model"]),
+    ],
+)
+async def test_the_banner_follows_the_ai_mode(
+    http, owner, gateway_db, shop, mode, is_allowed, shown
+):
+    await connect_number(gateway_db, shop)
+    await gateway_db.execute(
+        "UPDATE channels SET ai_mode = $2, allows_demo_model = $3 WHERE tenant_id = $1",
+        *(shop.id, mode, is_allowed),
+    )
+
+    assert await banners(http, owner) == shown

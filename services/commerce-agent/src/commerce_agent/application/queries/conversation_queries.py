@@ -117,6 +117,7 @@ class ConversationRow:
     labels: tuple[LabelSummary, ...]
     needs_person: bool = False
     is_test: bool = False
+    is_assisted: bool = False
     is_hand_over_unanswered: bool = False
     orders_to_fulfil: int = 0
     """The number of the customer's paid orders that have not left the shop yet."""

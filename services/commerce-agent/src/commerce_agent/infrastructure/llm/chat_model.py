@@ -139,6 +139,8 @@ class ChatModel:
         messages = build()
         size = estimated_tokens(message.text for message in messages)
         chain = self._llm.chain(turn.llm_config_name, prompt_tokens=size)
+        if not turn.allows_demo_model:
+            chain = tuple(config for config in chain if not config.provider.is_offline)
         sees = any(config.sees_images for config in chain)
         if sees and (images := await self._images.load(turn.history, steps)):
             messages = build(pictures=images)

@@ -85,6 +85,8 @@ class DemoParts:
     """The parts of a shop that would serve a real customer with a stand-in."""
 
     demo_model: bool = False
+    needs_real_model: bool = False
+    """A number's mode asks for replies, which the demo model may not write."""
     play_money: bool = False
     """A method that is switched on uses a payment account in test mode."""
     free_delivery: bool = False

@@ -14,13 +14,18 @@ import orjson
 from babel import Locale
 
 from commerce_agent.application.ports.catalogue import CatalogueSearch
-from commerce_agent.application.queries.conversation_queries import ConversationQueries
+from commerce_agent.application.queries.conversation_queries import (
+    ConversationQueries,
+    ConversationRow,
+)
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
+from commerce_agent.application.services.conversations.assisted_chats import require_model_may_read
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.proposals.requests import ReadingRequests
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.customer_texts.orders import basket_text, order_text
 from commerce_agent.domain.services.customer_texts.products import product_text
 from commerce_agent.domain.services.text.message_text import as_typed
@@ -238,6 +243,7 @@ class StaffAssistant:
     facts: ReplyFacts
     jobs: AssistantJobs
     readings: ReadingRequests | None = None
+    uow: UnitOfWorkFactory | None = None
 
     async def propose_reply(
         self, tenant_id: TenantId, conversation_id: ConversationId, caller: Caller
@@ -246,7 +252,7 @@ class StaffAssistant:
 
         Raises `ChatEmpty`, `NoReplyProposed`.
         """
-        await self.conversations.get(tenant_id, conversation_id)
+        await self._get_readable(tenant_id, conversation_id)
         await self._chat(tenant_id, conversation_id)
         await self.jobs.require_model(await self.tenants.get(tenant_id))
         try:
@@ -265,7 +271,7 @@ class StaffAssistant:
 
         Raises `ChatEmpty`.
         """
-        conversation = await self.conversations.get(tenant_id, conversation_id)
+        conversation = await self._get_readable(tenant_id, conversation_id)
         chat = await self._chat(tenant_id, conversation_id)
         shop = await self.tenants.get(tenant_id)
         data = await self.facts.about(shop, _latest_from_customer(chat), conversation.customer_id)
@@ -281,6 +287,7 @@ class StaffAssistant:
 
         Raises `ChatEmpty`, `UnknownLanguage`.
         """
+        await self._get_readable(tenant_id, conversation_id)
         chat = await self._chat(tenant_id, conversation_id)
         shop = await self.tenants.get(tenant_id)
         task = _SUMMARISE.format(language=_language_name(language or shop.language))
@@ -288,7 +295,7 @@ class StaffAssistant:
 
     async def improve(self, tenant_id: TenantId, conversation_id: ConversationId, text: str) -> str:
         """Correct and polish a text. Raises `TextMissing`."""
-        await self.conversations.get(tenant_id, conversation_id)
+        await self._get_readable(tenant_id, conversation_id)
         shop = await self.tenants.get(tenant_id)
         return await self.jobs.run(shop, conversation_id, _IMPROVE, _text_data(text))
 
@@ -303,7 +310,7 @@ class StaffAssistant:
 
         Raises `TextMissing`, `UnknownLanguage`, and `ChatEmpty` if there is no language to go by.
         """
-        await self.conversations.get(tenant_id, conversation_id)
+        await self._get_readable(tenant_id, conversation_id)
         data = _text_data(text)
         if language:
             target = _language_name(language)
@@ -315,6 +322,16 @@ class StaffAssistant:
                 raise ChatEmpty("The customer has not written yet. Choose a language.")
         shop = await self.tenants.get(tenant_id)
         return await self.jobs.run(shop, conversation_id, _TRANSLATE.format(language=target), data)
+
+    async def _get_readable(
+        self, tenant_id: TenantId, conversation_id: ConversationId
+    ) -> ConversationRow:
+        """Return a chat that the caller and a model may read. Raises `ChatHiddenFromModels`."""
+        conversation = await self.conversations.get(tenant_id, conversation_id)
+        if self.uow is not None:
+            async with self.uow(tenant_id) as uow:
+                await require_model_may_read(uow, conversation_id)
+        return conversation
 
     async def _chat(
         self, tenant_id: TenantId, conversation_id: ConversationId

@@ -2,9 +2,12 @@
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from commerce_agent.application.queries.channel_queries import ChannelRow
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.services.ai_modes import may_demo_model_answer
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.infrastructure.persistence.work.kinds import KINDS
 from commerce_agent.infrastructure.persistence.work.model import WorkKind
 from gateway.application.ports.setup import DemoParts
@@ -53,10 +56,20 @@ async def load_status(container: Container, caller: Caller, tenant_id: TenantId)
     # not from the last reading, which a gateway that has just started lacks
     problems = standby_problems(current_state()) or problems
     may_change_shop = caller.may(Scope.TENANT_WRITE)
+    demo_parts = await container.setup.queries.demo_parts(tenant_id) if is_live else DemoParts()
+    if demo_parts.demo_model and any(each.ai_mode for each in channels.data):
+        demo_parts = _with_modes(demo_parts, await container.channels.list(tenant_id))
     return ShopStatus(
-        demo_parts=await container.setup.queries.demo_parts(tenant_id) if is_live else DemoParts(),
+        demo_parts=demo_parts,
         counts=dict(counts),
         unused_features=await container.setup.queries.unused_features(tenant_id),
         problems=[each for each in problems if each.is_shown(may_change_shop=may_change_shop)],
         disconnected=[channel for channel in channels.data if is_disconnected(channel)],
     )
+
+
+def _with_modes(parts: DemoParts, channels: Sequence[Channel]) -> DemoParts:
+    """Say whether the demo model answers a real number, and whether one goes without replies."""
+    linked = (each for each in channels if each.active and is_linked(each))
+    allowed = [may_demo_model_answer(each) for each in linked if each.ai_mode is not AiMode.ASSIST]
+    return replace(parts, demo_model=any(allowed), needs_real_model=not all(allowed))

@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field, model_validator
 
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId
@@ -37,7 +38,19 @@ class CloudFields(RequestBody):
         return values | {new: given[old] for old, new in renamed.items() if given.get(old)}
 
 
-class ChannelCreate(CloudFields):
+class AiModeFields(RequestBody):
+    """The choice of whom the AI answers on a number."""
+
+    ai_mode: AiMode | None = Field(
+        default=None,
+        description="Until one is chosen, the AI answers everyone. Only a customer is `private`.",
+    )
+    allows_demo_model: bool | None = Field(
+        default=None, description="Lets the offline model answer although `ai_mode` is set."
+    )
+
+
+class ChannelCreate(CloudFields, AiModeFields):
     """A channel. Only `whatsapp_cloud` takes Meta's ids and secrets, and it needs all five."""
 
     kind: Literal["waha", "simulator", "whatsapp_cloud"]
@@ -66,7 +79,7 @@ class ChannelCreate(CloudFields):
         return self
 
 
-class ChannelUpdate(CloudFields):
+class ChannelUpdate(CloudFields, AiModeFields):
     """Changes to a channel. Omitted fields keep their values."""
 
     name: str | None = Field(default=None, max_length=limits.CHANNEL_NAME)
@@ -113,6 +126,12 @@ class ChannelResponse(ResponseBody):
     problem_until: datetime | None = Field(default=None, description="When a restriction expires.")
     unable_to_send_since: datetime | None = Field(
         default=None, description="When the number's current outage began."
+    )
+    ai_mode: AiMode | None = Field(default=None, description="Null until one is chosen.")
+    allows_demo_model: bool = False
+    awaits_private_contacts: bool = Field(
+        default=False,
+        description="No model reads the number until its private contacts are chosen.",
     )
     capabilities: CapabilitiesResponse | None = None
 

@@ -8,6 +8,7 @@ from pydantic import Field, SecretStr
 from commerce_agent.application.services.tenants import AiBehaviour
 from commerce_agent.domain.entities.tenant import Tenant, Tone
 from gateway.application.services.setup.public_address import AddressState
+from gateway.interface.schemas.channels import AiModeFields
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.helpdesk.service import ServiceBody, ShiftBody
 from gateway.interface.schemas.llm.models import SeesImages
@@ -124,7 +125,7 @@ class ModelConnection(RequestBody):
     sees_images: SeesImages = None
 
 
-class HostedNumberCreate(RequestBody):
+class HostedNumberCreate(AiModeFields):
     name: str = Field(default="WhatsApp", max_length=limits.CHANNEL_NAME)
 
 

@@ -165,6 +165,8 @@ class Turn:
     now: datetime
     deadline: timedelta
     """The time left for this turn."""
+    allows_demo_model: bool = True
+    """False if the offline model must not answer, even as a fallback."""
     background: Background = field(default_factory=Background)
 
 

@@ -7,6 +7,7 @@ from commerce_agent.application.queries.conversation_queries import Conversation
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.ai_tests.chats import exchanges, read_ending, read_visit
 from commerce_agent.application.services.ai_tests.starters import starter_tests
+from commerce_agent.application.services.conversations.assisted_chats import require_model_may_read
 from commerce_agent.application.tasks import ai_tests_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.ai_test import (
@@ -74,8 +75,10 @@ class AiTestService:
         """Make a test of the customer's last visit, or of the one that ends with a message.
 
         By default it expects what happened. It replaces an earlier test with that ``test_id``.
-        Raises `ConversationNotFound`, `IncompleteAiTest`.
+        Raises `ConversationNotFound`, `ChatHiddenFromModels`, `IncompleteAiTest`.
         """
+        async with self.uow(tenant_id) as uow:
+            await require_model_may_read(uow, chat)
         rows = await read_visit(self.threads, tenant_id, chat, up_to)
         if not (pairs := exchanges(rows)):
             raise IncompleteAiTest

@@ -1,7 +1,7 @@
 """Management of a shop's WhatsApp channels, real and simulated."""
 
 import secrets
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import overload
 
@@ -20,6 +20,7 @@ from commerce_agent.domain.entities.channels.channel import (
     was_made_by_setup,
 )
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.text import require_secret
 from shared.kernel.clock import Clock
 from shared.kernel.ids import ChannelId, TenantId, new_id
@@ -41,6 +42,8 @@ class ChannelService:
     keys: KeyRing
     now: Clock
     new_secret: Callable[[], str] = new_webhook_secret
+    follow_mode: Callable[[TenantId, ChannelId], Awaitable[None]] | None = None
+    """Stops replies in progress. Without it, a chat follows a new mode at its next turn."""
 
     async def create(
         self,
@@ -55,6 +58,8 @@ class ChannelService:
         business_account_id: str | None = None,
         app_secret: str | None = None,
         verify_token: str | None = None,
+        ai_mode: AiMode | None = None,
+        allows_demo_model: bool | None = None,
     ) -> tuple[Channel, str]:
         """Connect a WhatsApp number.
 
@@ -88,6 +93,7 @@ class ChannelService:
                 is_test=is_test or was_made_by_setup(await uow.channels.all()),
                 at=self.now(),
             )
+            channel.set_ai_mode(ai_mode, allows_demo_model=allows_demo_model, at=self.now())
             uow.channels.add(channel)
             await uow.commit()
         return channel, secret
@@ -116,6 +122,8 @@ class ChannelService:
         business_account_id: str | None = None,
         app_secret: str | None = None,
         verify_token: str | None = None,
+        ai_mode: AiMode | None = None,
+        allows_demo_model: bool | None = None,
     ) -> Channel:
         """Update a channel. ``None`` leaves a field unchanged.
 
@@ -140,7 +148,10 @@ class ChannelService:
                 webhook_secret_ciphertext=_encrypt(cipher, app_secret, WEBHOOK_SECRET, channel_id),
                 verify_token_ciphertext=_encrypt(cipher, verify_token, VERIFY_TOKEN, channel_id),
             )
+            channel.set_ai_mode(ai_mode, allows_demo_model=allows_demo_model, at=self.now())
             await uow.commit()
+        if self.follow_mode and (ai_mode is not None or allows_demo_model is not None):
+            await self.follow_mode(tenant_id, channel_id)
         return channel
 
     async def rotate_secret(self, tenant_id: TenantId, channel_id: ChannelId) -> str:

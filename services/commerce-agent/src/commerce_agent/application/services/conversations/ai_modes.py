@@ -24,7 +24,7 @@ _SHOP_FIELDS: Final = frozenset({"llm_config_name", "profile", "service", "timez
 
 @dataclass(frozen=True, slots=True)
 class AiModeService:
-    """After either method returns, no AI message against the mode is handed to WhatsApp."""
+    """After a method returns, no AI message against the mode is handed to WhatsApp."""
 
     uow: UnitOfWorkFactory
     announcements: ChangeNotifier
@@ -52,11 +52,18 @@ class AiModeService:
                 awaits_private_contacts=awaits_private_contacts,
                 at=await uow.now(),
             )
-            await _follow_later(uow, await uow.conversations.ids_following_mode(channel_id))
             await uow.commit()
-        # Read after the commit: a turn that missed the new mode has begun by now, so it is found.
+        await self.follow_number(tenant_id, channel_id, actor=actor)
+
+    async def follow_number(
+        self, tenant_id: TenantId, channel_id: ChannelId, *, actor: str = PLATFORM
+    ) -> None:
+        """Update a number's chats after a change of its mode was committed."""
+        # A turn that missed the new mode has begun by now, so it is found.
         async with self.uow(tenant_id) as uow:
             in_progress = await uow.conversations.ids_with_pending_reply()
+            await _follow_later(uow, await uow.conversations.ids_following_mode(channel_id))
+            await uow.commit()
         for conversation_id in in_progress:
             async with self.uow(tenant_id) as uow:
                 if conversation := await uow.conversations.find(conversation_id):

@@ -4,7 +4,25 @@ from datetime import datetime
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.services.ai_modes import ai_answers_from, has_mode
+from commerce_agent.domain.services.ai_modes import ai_answers_from, has_mode, may_model_read
+from shared.kernel.errors import Conflict
+from shared.kernel.ids import ConversationId
+
+
+class ChatHiddenFromModels(Conflict):
+    code = "chat_hidden_from_models"
+    message = (
+        "The AI may not read this chat: the contact is private, or the number's private contacts"
+        " are not chosen yet."
+    )
+
+
+async def require_model_may_read(uow: UnitOfWork, conversation_id: ConversationId) -> None:
+    """Refuse a chat that must reach no model. Raises `ChatHiddenFromModels`."""
+    conversation = await uow.conversations.get(conversation_id)
+    channel = await uow.channels.get(conversation.channel_id)
+    if not may_model_read(channel, await uow.customers.get(conversation.customer_id)):
+        raise ChatHiddenFromModels
 
 
 async def apply_mode(

@@ -24,6 +24,7 @@ from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.payments.proof import ReceiptReading
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.events.conversation_events import MessageChanged
+from commerce_agent.domain.services.ai_modes import may_model_read
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.kernel.errors import Invalid, Unavailable
@@ -168,6 +169,10 @@ class AttachmentDownloader:
         async with self.uow(tenant.id) as uow:
             sees = await uow.turn_snapshots.accepts_images(tenant.llm_config_name)
             if not (sees and await expects_proof(uow, found.proof_from)):
+                return None
+            channel = await uow.channels.get(found.channel_id)
+            customer = await uow.customers.find(found.proof_from)
+            if customer is None or not may_model_read(channel, customer):
                 return None
             recent = await uow.messages.recent_from_customer(found.conversation_id, _HOUR)
         if sum("file" in each.content for each in recent) >= _MAX_READINGS_PER_HOUR:

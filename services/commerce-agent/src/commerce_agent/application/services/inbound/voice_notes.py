@@ -24,15 +24,20 @@ from commerce_agent.application.ports.inbound import (
     TranscriberUnavailable,
     TranscriptionRefused,
 )
+from commerce_agent.application.services.conversations.assisted_chats import (
+    ChatHiddenFromModels,
+    require_model_may_read,
+)
 from commerce_agent.application.services.inbound.stop_requests import apply_voice_stop_request
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.services.text.silence import is_silence
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.kernel.ids import ConversationId, TenantId
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
-from shared.messaging.port import Claim
+from shared.messaging.port import Claim, Postpone
 
 log = structlog.get_logger()
 
@@ -40,6 +45,9 @@ MAX_AUDIO_BYTES: Final = 5_000_000
 _MAX_TRANSCRIPT_LENGTH: Final = 4096
 _RETRY_WINDOW: Final = timedelta(seconds=15)
 """Short, because the customer is waiting for an answer."""
+_HIDDEN_RETRY_DELAY: Final = timedelta(minutes=1)
+_HIDDEN_RETRY_WINDOW: Final = timedelta(hours=2)
+"""How long a voice note waits for the owner to choose her private contacts."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -61,6 +69,7 @@ class VoiceNoteTranscription:
         Raises:
             ClaimLost: another worker took over the task.
             TranscriberUnavailable: the task is retried.
+            Postpone: no model may read the chat yet.
         """
         message_id = MessageId(UUID(claim.key))
         async with self.uow(claim.tenant_id) as uow:
@@ -70,7 +79,13 @@ class VoiceNoteTranscription:
                 await uow.commit()
                 return
         try:
+            async with self.uow(claim.tenant_id) as uow:
+                await require_model_may_read(uow, note.conversation_id)
             transcript = await self._transcribe(claim.tenant_id, note)
+        except (ChatHiddenFromModels, ConversationNotFound) as error:  # a merge moves the note
+            if claim.age < _HIDDEN_RETRY_WINDOW:
+                raise Postpone(_HIDDEN_RETRY_DELAY) from error
+            transcript = {"problem": error.code}
         except (TranscriberUnavailable, TranscriptionRefused) as error:
             log.warning("transcription_failed", message_id=claim.key, cause=str(error))
             if isinstance(error, TranscriberUnavailable) and claim.age < _RETRY_WINDOW:

@@ -8,6 +8,7 @@ from uuid import UUID
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
+from commerce_agent.application.services.conversations.assisted_chats import apply_mode
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.message_parts import text_parts
 from commerce_agent.application.services.notifications.orders import send_notice
@@ -100,6 +101,7 @@ async def _is_recap_due(uow: UnitOfWork, conversation: Conversation, basket: Ord
     now = await uow.now()
     if since is None or not basket.lines:
         return False
+    await apply_mode(uow, conversation, at=now)
     customer = await uow.customers.get(conversation.customer_id)
     if conversation.owner is not Owner.AI or customer.blocked:
         return False  # the return to the AI enqueues this task again

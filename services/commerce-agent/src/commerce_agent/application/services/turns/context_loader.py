@@ -1,6 +1,6 @@
 """Loads a turn: takes the conversation's lease and reads what there is to answer."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Final
 from uuid import UUID
@@ -29,6 +29,7 @@ from commerce_agent.application.services.turns.restore_review import hand_over_a
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease, LeaseTaken
+from commerce_agent.domain.services.ai_modes import may_demo_model_answer
 from commerce_agent.domain.services.text.message_text import TRANSCRIPT
 from commerce_agent.domain.value_objects.catalogue.shown import SHOWS
 from commerce_agent.domain.value_objects.conversation_state import Owner
@@ -135,6 +136,9 @@ class TurnContextLoader:
             left=left,
             public_url=self.public_url,
         )
+        if snapshot.has_mode:
+            is_allowed = may_demo_model_answer(await uow.channels.get(conversation.channel_id))
+            context = replace(context, turn=replace(context.turn, allows_demo_model=is_allowed))
         await uow.commit()
         return context
 

@@ -45,6 +45,7 @@ from shared.persistence.unit_of_work import Transaction
 _BATCH_SIZE: Final = 500
 _MAX_LOW_STOCK_ALERTS: Final = 5
 """For one action, such as an import. Each alert opens the list of all that is low."""
+_WAITING_REASONS: Final = (Attention.ARRIVED_LATE, Attention.UNREADABLE)
 _KINDS: Final = {
     ConversationHandedOver.name: AlertKind.NEEDS_PERSON,
     AttentionNeeded.name: AlertKind.NEEDS_PERSON,
@@ -74,7 +75,7 @@ _NEW_EVENTS: Final = text(
     )
     SELECT e.id, CAST(e.tx AS text) AS tx, e.name, e.body,
            e.occurred_at > platform_now() - CAST(:max_age AS interval) AS is_recent,
-           c.id AS conversation_id, c.assignee, c.attention,
+           c.id AS conversation_id, c.assignee, c.attention, c.is_assisted,
            CASE e.name
                WHEN 'conversation.paused' THEN
                    c.owner_reason = :shop_pause AND c.waiting_since IS NOT NULL
@@ -176,6 +177,9 @@ def _subject(kind: AlertKind, event: Row[Any]) -> UUID | None:
         return UUID(event.body["variant_id"])
     if kind is AlertKind.CUSTOMER_REPLY and not event.starts_wait:
         return None
+    is_wait = kind is AlertKind.CUSTOMER_REPLY or _attention(event) in _WAITING_REASONS
+    if is_wait and event.is_assisted:
+        return None  # the shop's phone has rung, so it has an alert only as overdue work
     if _attention(event) is Attention.DEAL_WAITING:
         return None  # the deal has its alert as open work
     if (reason := _attention(event)) and reason not in (event.attention or ()):

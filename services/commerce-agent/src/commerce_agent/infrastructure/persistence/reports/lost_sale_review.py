@@ -16,6 +16,7 @@ from commerce_agent.application.services.reports.lost_sales import (
 )
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.services.ai_modes import may_model_read
 from commerce_agent.domain.services.text.message_text import as_typed
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.orders.tables import orders
@@ -73,7 +74,11 @@ def _is_same_sale(conversation: Conversation, at: datetime) -> ColumnElement[boo
 
 async def _read(uow: SqlUnitOfWork, conversation: Conversation) -> QuietChat | None:
     """Read the chat, unless it is a test, has a paid order, or has no new customer message."""
-    if (await uow.channels.get(conversation.channel_id)).is_test:
+    channel = await uow.channels.get(conversation.channel_id)
+    customer = await uow.customers.get(conversation.customer_id)
+    if channel.is_test or not may_model_read(channel, customer):
+        return None
+    if conversation.is_assisted:  # it may be no sale, or one that is not recorded yet
         return None
     snapshot = await uow.turn_snapshots.read(conversation, known_stamp=None, history=_MAX_MESSAGES)
     messages = list(snapshot.history or ())

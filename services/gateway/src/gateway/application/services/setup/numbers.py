@@ -13,6 +13,7 @@ from commerce_agent.domain.entities.channels.channel import (
     hosted_session_prefix,
     was_made_by_setup,
 )
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 
@@ -51,11 +52,19 @@ class HostedNumbers:
     async def is_running(self) -> bool:
         return self.server is not None and await self.fetch(f"{self.server}/ping") is not None
 
-    async def add(self, tenant_id: TenantId, slug: str | None, name: str) -> Channel:
+    async def add(
+        self,
+        tenant_id: TenantId,
+        slug: str | None,
+        name: str,
+        *,
+        ai_mode: AiMode | None = None,
+        allows_demo_model: bool | None = None,
+    ) -> Channel:
         """Create a channel with a session of its own, which is not started yet.
 
         Raises:
-            NoWahaServer, TooManyNumbers, ChannelNameTaken, BadText: nothing is changed.
+            NoWahaServer, TooManyNumbers, ChannelNameTaken, BadText, BadChannel: nothing is changed.
         """
         if self.server is None or not await self.is_offered(tenant_id, slug):
             raise NoWahaServer
@@ -68,5 +77,7 @@ class HostedNumbers:
             session=hosted_session_prefix(tenant_id) + secrets.token_hex(4),
             base_url=self.server,
             api_key=self.api_key.get_secret_value() if self.api_key else None,
+            ai_mode=ai_mode,
+            allows_demo_model=allows_demo_model,
         )
         return channel

@@ -130,7 +130,13 @@ async def add_hosted_number(
 
     Returns 409 `no_waha_server`, `too_many_numbers` or `channel_name_taken`.
     """
-    channel = await setup.numbers.add(tenant, caller.tenant_slug, body.name)
+    channel = await setup.numbers.add(
+        tenant,
+        caller.tenant_slug,
+        body.name,
+        ai_mode=body.ai_mode,
+        allows_demo_model=body.allows_demo_model,
+    )
     response = ChannelResponse.model_validate(await rows.get(tenant, channel.id))
     return response.model_copy(update={"webhook_url": addresses.webhook(tenant, channel.id)})
 
