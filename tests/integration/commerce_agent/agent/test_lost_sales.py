@@ -274,4 +274,4 @@ async def test_a_chat_that_the_ai_mode_leaves_to_staff_is_no_lost_sale(a_shop):
         await shop.env.set_mode("assist")
         await shop.env.drain()
 
-        assert await shop.review(PRICE) == []
+        assert await shop.review() == []

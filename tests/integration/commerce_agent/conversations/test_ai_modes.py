@@ -1,10 +1,13 @@
 """Whom the AI answers under each mode of a number or a contact."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 
+from ai_platform.audit import helpdesk, inbox_and_queue, messages, sends
+from ai_platform.audit.audit import audit_database
+from ai_platform.audit.rules import Bounds
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.application.services.conversations.inbox_service import (
     InboxChanges,
@@ -27,6 +30,14 @@ async def owner_changes(env):
         "SELECT name FROM domain_events WHERE body ? 'owner_epoch' ORDER BY id"
     )
     return [row["name"].removeprefix("conversation.") for row in rows]
+
+
+async def audit(env):
+    rules = [rule for area in (helpdesk, inbox_and_queue, messages, sends) for rule in area.RULES]
+    bounds = Bounds(faults_until=datetime(2999, 1, 1, tzinfo=UTC))
+    async with env.db.admin() as connection:
+        found = await audit_database(connection, bounds=bounds, rules=rules, tenants=[env.tenant])
+    return [str(each) for each in found]
 
 
 async def at_hour(env, hours):
@@ -67,6 +78,7 @@ async def test_an_assisted_customer_waits_until_she_answers_on_her_phone(chat_en
     await writes(chat_env, "pesan 10")
     assert await chat_env.bubbles() == []
     assert await owner_changes(chat_env) == ["assisted"]
+    assert await audit(chat_env) == []
 
 
 async def test_no_way_back_to_the_ai_overrides_the_mode(chat_env):
@@ -88,6 +100,7 @@ async def test_no_way_back_to_the_ai_overrides_the_mode(chat_env):
     )
 
     assert await owner_changes(chat_env) == ["paused", "assisted", "taken_over", "assisted"]
+    assert await audit(chat_env) == []
     assert await chat_env.bubbles() == []
 
 
@@ -181,5 +194,6 @@ async def test_without_hours_the_ai_assists_and_answer_returns_every_chat(chat_e
     await chat_env.drain()
 
     assert await owner_changes(chat_env) == ["assisted", "returned"]
+    assert await audit(chat_env) == []
     assert await chat_env.bubbles() == []
     assert await waiting(chat_env) == 1

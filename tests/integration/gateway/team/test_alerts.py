@@ -371,7 +371,7 @@ async def test_a_whatsapp_alert_starts_no_conversation(platform, shop):
     assert await chats() == 2
 
 
-async def test_an_ai_mode_set_through_rest_shows_in_the_chat_and_gives_no_alert(platform, shop):
+async def test_an_ai_mode_set_through_rest_is_logged_and_gives_no_alert(platform, shop):
     owner = await a_browser(platform, shop, "owner")
     url = f"/v1/crm/tenants/{shop.slug}/channels/{shop.channel_id}"
 
@@ -385,9 +385,5 @@ async def test_an_ai_mode_set_through_rest_shows_in_the_chat_and_gives_no_alert(
     await deliver(platform, shop, HOOKS.message("Ready?"))
 
     assert owner.titles == []
-    chat = await platform.db.fetchval("SELECT id FROM conversations WHERE tenant_id = $1", shop.id)
-    page = (await platform.http.get(f"/console/inbox/{chat}", headers=owner.headers)).text
-    assert "by-assisted" in page
-    assert 'id="return-to-ai"' not in page
     logged = "SELECT count(*) FROM audit_log WHERE tenant_id = $1 AND data::text LIKE '%assist%'"
     assert await platform.db.fetchval(logged, shop.id) == 1

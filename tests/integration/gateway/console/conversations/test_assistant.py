@@ -217,3 +217,15 @@ async def test_no_help_reads_a_chat_against_the_ai_mode(chat, gateway_db, shop):
 
     for action, body in (("summary", {}), ("suggest-reply", {}), ("translate-text", {"text": "a"})):
         assert (await chat.ask(action, **body)).json()["code"] == "chat_hidden_from_models"
+
+
+async def test_a_chat_says_that_the_ai_mode_leaves_it_to_her(chat, owner, gateway_db, shop):
+    await gateway_db.execute(
+        "UPDATE conversations SET first_unanswered_at = now() WHERE id = $1", chat.id
+    )
+    await chat.rest("PATCH", f"/channels/{shop.channel_id}", {"ai_mode": "assist"})
+
+    page = (await chat.http.get(f"/console/inbox/{chat.id}", headers=owner | INDONESIAN)).text
+
+    assert "Anda yang balas" in page
+    assert 'id="return-to-ai"' not in page
