@@ -125,8 +125,10 @@ class Resolver:
         if item.product is None:
             if not item.name.strip():
                 raise Unfounded("An item needs a product or a name.")
-            name = ", ".join(filter(None, (item.name, *item.options, item.note)))
-            return ProposedLine(name=name, quantity=item.quantity, agreed_price=price)
+            note = ", ".join(filter(None, (*item.options, item.note)))
+            return ProposedLine(
+                name=item.name, quantity=item.quantity, note=note, agreed_price=price
+            )
 
         product_id, variant_id = await find_variant(self.context, self.products, item.product)
         product = await self.products.get(self.context.tenant_id, product_id)
