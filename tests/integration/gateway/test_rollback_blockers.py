@@ -194,6 +194,27 @@ async def test_a_proof_blocks_while_it_waits_for_an_order(store, blockers):
     assert await blockers() == set()
 
 
+async def test_an_approval_limit_and_the_baskets_that_wait_block(store, blockers):
+    chat = await rows.a_conversation(store.db, store.shop.id, store.shop.channel_id)
+    await store.db.execute(
+        "INSERT INTO orders (tenant_id, id, customer_id, currency, deal, approval_requested_at)"
+        " VALUES ($1, $2, $3, 'IDR', $4, now())",
+        *(store.shop.id, chat.id, chat.customer_id),
+        '{"status": "waiting", "terms": {"pay_on": "2027-01-09"}}',
+    )
+    await store.must("PUT", "/deposit-settings", {"approval_above": 500_000})
+
+    assert await blockers("0154") == {
+        "Limits for orders without prepayment",
+        "Orders that wait for approval",
+        "Baskets with an agreed day to pay",
+    }
+
+    await store.db.execute("DELETE FROM orders WHERE id = $1", chat.id)
+    await store.must("PUT", "/deposit-settings", {"approval_above": None})
+    assert await blockers("0154") == set()
+
+
 async def test_a_deal_blocks_while_it_waits(store, blockers):
     chat = await rows.a_conversation(store.db, store.shop.id, store.shop.channel_id)
     await store.db.execute(

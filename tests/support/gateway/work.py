@@ -10,6 +10,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.deals import DealService
+from commerce_agent.application.services.orders.order_service import preview_order
 from commerce_agent.application.services.payments import escalations
 from commerce_agent.application.services.return_lines import ReturnItem
 from commerce_agent.application.services.returns.return_service import ReturnService
@@ -19,8 +20,10 @@ from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.entities.shipment import Shipment, ShipmentProblem
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, RateProvider
 from commerce_agent.domain.services.payments.rules import PaymentIssue
+from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.orders.deals import DealTerms
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
@@ -103,6 +106,29 @@ class WorkShop(PackingShop):
             "UPDATE conversations SET agreed_at = $2 WHERE id = $1", chat.id, then
         )
         return chat
+
+    async def approval(self):
+        basket = await self.must("POST", "/orders", {"customer_id": await self.customer()})
+        item = self._items["GAMIS-M"] | {"quantity": 1}
+        await self.must("POST", f"/orders/{basket['id']}/items", item)
+        chat = await self.chat(basket)
+        async with self.uow(self.shop.id) as uow:
+            order = await uow.orders.get(UUID(basket["id"]))
+            order.set_delivery(PICK_UP)
+            order.set_payment_method(PaymentMethod.CASH)
+            recap = (await preview_order(uow, order)).recap
+            order.record_recap_reply(new_id(), recap)
+            order.request_approval(recap, at=await uow.now(), note="", scheduled_for=None)
+            await uow.commit()
+        return order, chat
+
+    async def payment_question(self, order=None):
+        order = order or await self.placed()
+        async with self.uow(self.shop.id) as uow:
+            placed = await uow.orders.get(UUID(order["id"]))
+            placed.open_payment_question(at=await uow.now())
+            await uow.commit()
+        return order
 
     async def ticket(self):
         chat = await self.chat()

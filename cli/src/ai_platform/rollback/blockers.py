@@ -44,7 +44,7 @@ OLDEST_TESTED: Final = "0109"
 SAFE_REVISIONS: Final = frozenset(
     """0112 0115 0118 0119 0120 0122 0123 0125 0126 0127 0128 0129 0130 0131 0132 0133
     0134 0135 0137 0139 0140 0141 0142 0143 0146 0148 0150 0151 0152 0153 0154
-    0155 0156 0157 0159 0160 0161 0162 0163 0164""".split()  # noqa: SIM905
+    0155 0156 0157 0159 0160 0161 0163 0164""".split()  # noqa: SIM905
 )
 """An older release ignores and keeps what these add."""
 
@@ -155,4 +155,14 @@ BLOCKERS: Final = (
     Blocker("0158", "Chats that an AI mode has paused", "never return them to the AI",
             (conversations.c.owner_reason == ASSISTED) & conversations.c.ai_returns_at.is_(None),
             "Save their number's AI mode as answer, and let the workers run for a minute."),
+    Blocker("0162", "Limits for orders without prepayment", "place larger orders unasked",
+            _has(tenants.c.payment_settings, "$.deposit_options.approval_above"),
+            "Remove the amount under Payment methods."),
+    Blocker("0162", "Orders that wait for approval", "leave these customers without an answer",
+            (orders.c.status == "draft") & orders.c.approval_requested_at.is_not(None),
+            "Accept or decline them."),
+    Blocker("0162", "Baskets with an agreed day to pay", "ask for the money at once",
+            (orders.c.status == "draft") & (_has(orders.c.adjustments, "$.credit")
+            | _has(orders.c.deal, '$ ? (@.status == "waiting").terms.pay_on')),
+            "Place or cancel them."),
 )  # fmt: skip

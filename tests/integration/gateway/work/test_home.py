@@ -33,6 +33,8 @@ async def cause_everything(work):
     for cause in (*causes, work.cancel_request, work.return_request, work.overpayment, work.paid):
         await cause()
     await work.agreed_order()
+    await work.approval()
+    await work.payment_question()
     await work.failed_booking()
     await work.transfer()
     await work.late_payout()

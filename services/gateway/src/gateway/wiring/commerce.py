@@ -26,7 +26,9 @@ from commerce_agent.application.services.knowledge.questions import QuestionServ
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
+from commerce_agent.application.services.orders.approvals import OrderApprovalService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
+from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import CorrectionService
 from commerce_agent.application.services.orders.deals import DealService
@@ -34,6 +36,7 @@ from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
+from commerce_agent.application.services.payment_questions import PaymentQuestionService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_account_service import PaymentAccountProbe
@@ -220,6 +223,8 @@ def build_commerce(resources: Resources) -> CommerceServices:
         vouchers=VoucherService(uow),
         voucher_queries=SqlVoucherQueries(database),
         order_adjustments=OrderAdjustmentService(uow),
+        order_approvals=OrderApprovalService(uow, OrderChanges(uow, checks)),
+        payment_questions=PaymentQuestionService(uow),
         deals=DealService(uow),
         staff_orders=StaffOrderService(uow),
         corrections=CorrectionService(uow, shipping),

@@ -60,6 +60,7 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
+from commerce_agent.application.services.orders.approvals import OrderApprovalService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import CorrectionService
@@ -68,6 +69,7 @@ from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
+from commerce_agent.application.services.payment_questions import PaymentQuestionService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_account_service import (
@@ -310,6 +312,8 @@ class CommerceServices:
     vouchers: VoucherService
     voucher_queries: SqlVoucherQueries
     order_adjustments: OrderAdjustmentService
+    order_approvals: OrderApprovalService
+    payment_questions: PaymentQuestionService
     deals: DealService
     staff_orders: StaffOrderService
     corrections: CorrectionService

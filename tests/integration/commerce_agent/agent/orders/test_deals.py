@@ -1,8 +1,9 @@
 """What staff agree in the chat reaches the order, but only through their approval."""
 
 import asyncio
+import re
 from dataclasses import replace
-from functools import partial
+from datetime import timedelta
 
 import pytest
 import pytest_asyncio
@@ -13,11 +14,12 @@ from commerce_agent.domain.services.customer_texts.deals import waiting_line
 from commerce_agent.domain.value_objects.orders.deals import NoDealWaiting
 from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import CodRule
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Discount, StaffDiscount, StaffShippingFee
-from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.clock import utc_now
+from tests.support.commerce.coffee_chat import CoffeeChat
 from tests.support.commerce.delivery import order_to_surabaya, quote
 from tests.support.commerce.delivery import shop as shop
-from tests.support.commerce.exchange_chat import ShopChat
 from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.commerce.sales import ADD, SEARCH, results
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
@@ -37,17 +39,8 @@ def ship_to(address, **more):
     return asks(("quote_total", {"delivery": "shipping", "address": address, **more}))
 
 
-class Haggle(ShopChat):
+class Haggle(CoffeeChat):
     """A chat about two coffees for Rp50.000, with Rp10.000 for shipping, and the shop's staff."""
-
-    @property
-    def uow(self):
-        return partial(SqlUnitOfWork, self.chat_env.work.database)
-
-    async def order(self):
-        latest = await self.chat_env.db.fetchval("SELECT id FROM orders ORDER BY id DESC LIMIT 1")
-        async with self.uow(self.chat_env.tenant) as uow:
-            return await uow.orders.get(latest)
 
     async def attention(self):
         return (await self.chat_env.conversation())["attention"]
@@ -80,13 +73,6 @@ class Haggle(ShopChat):
     async def set_price(self, method, value):
         adjust = getattr(OrderAdjustmentService(self.uow), method)
         return await self.after(adjust(self.chat_env.tenant, (await self.order()).id, value))
-
-    async def after(self, action):
-        """Return what the customer is sent after an action of staff."""
-        before = len(await self.chat_env.bubbles())
-        await action
-        await self.settle()
-        return "\n".join((await self.chat_env.bubbles())[before:])
 
     async def placed_total(self):
         await self.say("ya")
@@ -332,3 +318,50 @@ async def test_free_shipping_needs_no_courier_and_a_discount_waits_for_one(shop,
         assert "Balas pesan ini" in told
         assert "Rp5.000" in await shop.say("jne reg", quote(courier="JNE REG"), OK)
         assert await shop.placed_total() > 45_000
+
+
+def in_days(days):
+    return (utc_now() + timedelta(days=days)).date()
+
+
+@pytest.mark.quick
+async def test_an_approved_day_to_pay_replaces_the_deadline(chat):
+    await offer_every_method(chat.uow, chat.chat_env.tenant, methods=(PaymentMethod.BANK_TRANSFER,))
+    day = in_days(4)
+    assert "Tanggal bayarnya" in await chat.with_deal(pay_on=day.isoformat())
+    assert f"paling lambat {day.day} " in await chat.decide()
+
+    confirmation = await chat.say("ya")
+
+    assert f"paling lambat {day.day} " in confirmation
+    assert "Bayar sebelum" not in confirmation
+    order = await chat.order()
+    assert (order.expires_at, order.due_at.date(), order.collect_later) == (None, day, True)
+    assert await chat.after(chat.chat_env.db.freeze(utc_now() + timedelta(days=2))) == ""
+    assert "Rp60.000" in await chat.after(chat.chat_env.db.freeze(order.due_at))
+
+
+async def test_a_declined_day_to_pay_leaves_the_usual_deadline(chat):
+    await chat.with_deal(pay_on=in_days(4).isoformat())
+
+    assert "belum bisa ditunda" in await chat.decide("decline")
+    assert re.search(r"Bayar sebelum (\S+ )?pukul \d", await chat.say("ya"))
+
+
+async def test_a_day_to_pay_does_not_cover_a_larger_basket(chat):
+    await chat.with_deal(pay_on=in_days(4).isoformat())
+    await chat.decide()
+    await chat.say("tambah 2 lagi", asks(ADD), QUOTE, OK)
+
+    await chat.say("ya")
+
+    assert (await chat.order()).awaits_approval
+
+
+@pytest.mark.parametrize("day", ["sabtu", "2020-01-01", "2999-01-01"])
+async def test_a_day_to_pay_is_a_date_within_a_year(chat, day):
+    await chat.with_recap()
+
+    await chat.say("bayar sabtu ya", propose(pay_on=day), OK)
+
+    assert chat.error["code"] == "bad_deal"

@@ -34,6 +34,7 @@ _MAX_LINES: Final = 8
 _MAX_NOTE_LENGTH: Final = 200
 _UNDECIDED: Final = "only requested; staff have not decided"
 _UNMATCHED_PROOF: Final = "waiting for staff; do not ask them to pay again"
+_PAYMENT_QUESTION: Final = "staff may have taken it in person; if they say so, do not ask for it"
 _MISSING_RECORDS: Final = (
     "some were lost; if they speak of an order or payment that is not shown here, hand over, and"
     " never say that there is none"
@@ -125,6 +126,8 @@ def _order(context: AgentContext, order: Order, returns: Sequence[Return]) -> di
         if order.expires_at is not None:
             deadline = order.expires_at.astimezone(ZoneInfo(context.timezone))
             data["held_until"] = f"{deadline:%Y-%m-%d %H:%M}"
+        if order.payment_question_at is not None:
+            data["payment"] = _PAYMENT_QUESTION
         if order.due_now != order.outstanding:
             data["due_now"] = format_money(order.due_now, context.language)
     more = {

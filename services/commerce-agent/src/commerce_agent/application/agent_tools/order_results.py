@@ -21,6 +21,7 @@ from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.entities.orders.errors import BelowMinimum
+from commerce_agent.domain.services.customer_texts.approvals import approval_line
 from commerce_agent.domain.services.customer_texts.delivery import last_address_text, time_text
 from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
@@ -45,6 +46,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import (
+    STAFF_NOTIFIED,
     AmountFact,
     AmountRole,
     Block,
@@ -63,6 +65,11 @@ CURRENT_ORDERS: Final = "current_orders"
 _MAX_ORDERS: Final = 5
 _MAX_ITEMS: Final = 8
 _CURRENT_FOR: Final = timedelta(days=2)
+_AWAITS_APPROVAL: Final = (
+    "Not placed yet: they said yes, and staff must approve it because it is not prepaid. Code tells"
+    " them the decision. Ask for no other yes."
+)
+_NEEDS_PREPAYMENT: Final = "Staff declined it without prepayment. If they will prepay: quote_total."
 _ROLES: Final = {role.value: role for role in AmountRole} | {
     "shipping_discount": AmountRole.DISCOUNT
 }
@@ -164,6 +171,8 @@ def recap(
 ) -> ToolOutcome:
     """Build the result that asks the customer to confirm the order."""
     order = shown.order
+    if order.awaits_approval:
+        return _waiting_for_approval(context, order)
     repriced = [
         {
             "name": change.line.name,
@@ -224,7 +233,9 @@ def recap_after_error(
 
 
 def placed(context: AgentContext, order: Order) -> ToolOutcome:
-    """Build the result of a confirmed order."""
+    """Build the result of a yes: the order is confirmed, or waits for staff."""
+    if order.awaits_approval:
+        return _waiting_for_approval(context, order)
     text = placed_text(order, context.language, timezone=context.timezone, now=context.now)
     outcome = _outcome(
         context,
@@ -236,6 +247,14 @@ def placed(context: AgentContext, order: Order) -> ToolOutcome:
     # The empty block removes a recap made earlier in this turn.
     blocks = (*outcome.blocks, Block(name=BASKET_BLOCK, text=""))
     return replace(outcome, blocks=blocks, kind=CallOutcome.PLACED)
+
+
+def _waiting_for_approval(context: AgentContext, order: Order) -> ToolOutcome:
+    """Build an error result, so that no reply is sent that was written for a placed order."""
+    block = Block(name=BASKET_BLOCK, text=approval_line(order, context.language))
+    outcome = _outcome(context, {}, [order], block, state=ConversationState.ORDERING)
+    result = error_result("approval_waiting", _AWAITS_APPROVAL, block=block.mark)
+    return replace(outcome, result=result, kind=CallOutcome.ASKED_STAFF)
 
 
 def unsent_confirmation(context: AgentContext, order: Order) -> Block | None:
@@ -325,9 +344,12 @@ def _outcome(
         if order.replaces is not None:
             context.handles.show_order(order.replaces, order.replaces_number)
     known = TurnFacts(orders=tuple(map(order_fact, orders)))
+    facts = [fact for order in orders for fact in discount_facts(order)]
+    if any(order.awaits_approval for order in orders):
+        facts.append(STAFF_NOTIFIED)
     return ToolOutcome(
         result=as_result(data | ({"block": block.mark} if block.text else {})),
-        facts=tuple(fact for order in orders for fact in discount_facts(order)),
+        facts=tuple(facts),
         known=known,
         handles=context.handles.take_new(),
         state=state,
@@ -382,7 +404,7 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
             card["voucher_not_applied"] = note
     if voucher := order.adjustments.voucher:
         card["voucher"] = voucher.code
-    card |= deal_data(context, order)
+    card |= deal_data(context, order) | _approval_data(order)
     if (shortfall := _until_free_shipping(context, order)) is not None:
         card["until_free_shipping"] = (
             format_money(shortfall, context.language) if shortfall.amount else 0
@@ -392,6 +414,12 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
     if order.note:
         card["note"] = order.note
     return card
+
+
+def _approval_data(order: Order) -> dict[str, str]:
+    if order.awaits_approval:
+        return {"approval": _AWAITS_APPROVAL}
+    return {"approval": _NEEDS_PREPAYMENT} if order.is_open and order.needs_prepayment else {}
 
 
 def order_summary(context: AgentContext, order: Order) -> dict[str, Any]:

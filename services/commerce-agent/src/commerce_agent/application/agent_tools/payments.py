@@ -41,6 +41,7 @@ from commerce_agent.application.services.payments.status_sync import PaymentConf
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import Proof, UnmatchedProof
+from commerce_agent.domain.services.customer_texts.approvals import payment_question_line
 from commerce_agent.domain.services.customer_texts.orders import clock_text, placed_text
 from commerce_agent.domain.services.customer_texts.payment_methods import (
     fallback_text,
@@ -323,7 +324,7 @@ def _status_outcome(
         "paid": order.is_paid_by_customer,
         "status": "reversed" if order.is_reversed else order.customer_status.value,
         "is_fresh": status.is_fresh,
-        "note": _status_note(checking=checking, is_unconfirmed=is_unconfirmed),
+        "note": _status_note(order, checking=checking, is_unconfirmed=is_unconfirmed),
         **_money(context, status.payments),
         "block": _mark(subject),
     }
@@ -345,11 +346,13 @@ def _status_checking_text(
     proofs: Sequence[Proof],
     others: Sequence[Order],
 ) -> str:
-    """Say that staff check the order's proofs, or else a file that could not be read."""
+    """Say that staff check the order's proofs, an unreadable file, or whether it was paid."""
     if text := _checking_text(context, order, proofs, others):
         return text
     if sent.is_unreadable and order.is_payable:
         return proof_text([], context.language)
+    if order.payment_question_at is not None and order.awaits_payment:
+        return payment_question_line(order, context.language)
     return ""
 
 
@@ -383,8 +386,8 @@ def _confirmation_or_status(
     return status_block if status_block.is_owed else unsent
 
 
-def _status_note(*, checking: str, is_unconfirmed: bool) -> str:
-    if checking:
+def _status_note(order: Order, *, checking: str, is_unconfirmed: bool) -> str:
+    if checking and (order.proof_at or order.payment_question_at is None):
         return _PROOF_NOTE
     return _UNCONFIRMED_NOTE if is_unconfirmed else _STATUS_NOTE
 

@@ -157,6 +157,10 @@ class OrderOverviews(Protocol):
         """Count the filter's orders in each of these tabs, up to `MAX_COUNT`."""
         ...
 
+    async def suggested_approval_limit(self, tenant_id: TenantId) -> int | None:
+        """Suggest the amount above which an order without prepayment should wait for staff."""
+        ...
+
     async def uses_preparing(self, tenant_id: TenantId) -> bool:
         """Check whether staff marked one of the shop's latest orders as being prepared."""
         ...

@@ -117,6 +117,8 @@ class Conversation(Aggregate):
     """The reasons why it needs a person, even if the AI owns it and goes on answering."""
     attended_at: datetime | None = None
     """The last time at which staff replied, resolved it or returned it to the AI."""
+    staff_wrote_at: datetime | None = None
+    """When a person last wrote, on the phone or signed in. No program or automatic text counts."""
     promised_at: datetime | None = None
     """Since when the customer waits for an answer that the AI said staff would give."""
     agreed_at: datetime | None = None
@@ -169,6 +171,9 @@ class Conversation(Aggregate):
         self.end_incident()
         self.reading_due_at = None
         self.move(ConversationStatus.RESOLVED, actor=actor, at=at)
+
+    def record_staff_message(self, written_at: datetime) -> None:
+        self.staff_wrote_at = _latest(self.staff_wrote_at, written_at)
 
     def follow_agreement(self, *, is_new: bool, has_same_basket: bool, at: datetime) -> None:
         """Note an AI reply. A yes that placed nothing stays open as long as its basket."""
@@ -522,6 +527,7 @@ class Conversation(Aggregate):
         self.waiting_since = _earliest(self.waiting_since, gone.waiting_since)
         self.attention |= gone.attention
         self.agreed_at = _latest(self.agreed_at, gone.agreed_at)
+        self.staff_wrote_at = _latest(self.staff_wrote_at, gone.staff_wrote_at)
         self.attended_at = _latest(self.attended_at, gone.attended_at)
         if promised_at := _earliest(self.promised_at, gone.promised_at):
             self.promised_at = _latest(promised_at, self.attended_at)

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 
+from commerce_agent.domain.entities.orders.approvals import Approval
 from commerce_agent.domain.entities.orders.basket import MAX_LINES, MAX_QUANTITY, RECAP_TTL
 from commerce_agent.domain.entities.orders.deals import Negotiation
 from commerce_agent.domain.entities.orders.errors import (
@@ -73,7 +74,7 @@ _CANCELLATION_CHECK_TIMEOUT = timedelta(minutes=1)
 
 
 @dataclass(eq=False, kw_only=True)
-class Order(Negotiation, Fulfilment, RefundBook):
+class Order(Negotiation, Approval, Fulfilment, RefundBook):
     """One customer's purchase, in one currency.
 
     Lines, delivery and charges can change only in a draft, and each change invalidates the recap.

@@ -46,6 +46,30 @@ class OrderDealProposed(OrderEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class OrderApprovalRequested(OrderEvent):
+    """The customer has agreed to an order that staff must approve before it is placed."""
+
+    name: ClassVar[str] = "order.approval_requested"
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderApprovalDecided(OrderEvent):
+    """Staff have approved or declined an order without prepayment."""
+
+    name: ClassVar[str] = "order.approval_decided"
+
+    is_approved: bool
+    actor: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderPaymentQuestioned(OrderEvent):
+    """Staff are asked whether the order was paid, before its customer is asked to pay."""
+
+    name: ClassVar[str] = "order.payment_questioned"
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderDealDecided(OrderEvent):
     """A deal no longer waits; ``status`` is a `DealStatus`."""
 

@@ -6,6 +6,7 @@ from typing import Protocol
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from shared.kernel.ids import ChannelId
 
 
 class OrderRepository(Protocol):
@@ -32,6 +33,12 @@ class OrderRepository(Protocol):
 
     async def is_replaced(self, order: Order) -> bool:
         """Check whether a change of the order was placed. The caller holds the order's lock."""
+        ...
+
+    async def channels_with_staff_message(
+        self, order: Order, *, since: datetime
+    ) -> list[ChannelId]:
+        """List the channels on which a person has since written to the customer. Locks nothing."""
         ...
 
     async def is_ordered_again(self, order: Order) -> bool:

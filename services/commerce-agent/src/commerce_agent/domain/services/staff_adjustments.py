@@ -6,7 +6,7 @@ from datetime import datetime
 from commerce_agent.domain.entities.order import Order, OrderIncomplete
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.orders.deals import Deal, DealStatus
-from commerce_agent.domain.value_objects.pricing import StaffDiscount, StaffShippingFee
+from commerce_agent.domain.value_objects.pricing import StaffCredit, StaffDiscount, StaffShippingFee
 from shared.kernel.errors import Conflict, Invalid
 
 
@@ -48,7 +48,11 @@ def approve_deal(order: Order, *, reason: str, actor: str, at: datetime) -> None
 
     Raises `NoDealWaiting`, and as `give_discount` does.
     """
-    apply_deal(order, order.require_waiting_deal(), reason=reason, actor=actor)
+    deal = order.require_waiting_deal()
+    apply_deal(order, deal, reason=reason, actor=actor)
+    if pay_on := deal.terms.pay_on:
+        credit = StaffCredit(pay_on=pay_on, max_subtotal=order.subtotal.amount, actor=actor)
+        order.adjust(replace(order.adjustments, credit=credit))
     order.decide_deal(DealStatus.APPROVED, actor=actor, at=at)
 
 

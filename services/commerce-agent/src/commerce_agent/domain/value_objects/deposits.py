@@ -55,14 +55,21 @@ class DepositSettings:
 
     With ``None`` it is due by the ready day, or after `DEFAULT_DUE_DAYS` if there is none.
     """
+    approval_above: int | None = None
+    """A customer's order that leaves more than this without prepayment waits for staff."""
 
     def __post_init__(self) -> None:
+        if not 0 <= (self.approval_above or 0) <= MAX_DEPOSIT:
+            raise BadDeposit("This amount is out of range.", field="approval_above")
         if not 0 <= self.min_total <= MAX_DEPOSIT:
             raise BadDeposit("The lowest total is out of range.", field="min_total")
         if self.round_to not in (0, ROUNDING_STEP):
             raise BadDeposit("Deposits are rounded to Rp1.000 or not at all.", field="round_to")
         if self.due_days is not None and not 1 <= self.due_days <= MAX_DUE_DAYS:
             raise BadDeposit("The rest is due after 1 to 365 days.", field="due_days")
+
+    def needs_approval(self, unpaid: int) -> bool:
+        return self.approval_above is not None and unpaid > self.approval_above
 
     def rule_for(self, total: int, *, is_made_to_order: bool) -> DepositRule | None:
         """Return the rule for a product without its own, in an order of this total."""

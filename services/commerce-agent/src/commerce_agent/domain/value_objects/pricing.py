@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import date, datetime
 from decimal import Decimal
 from typing import Final
 from uuid import UUID
@@ -205,6 +205,16 @@ class StaffShippingFee:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class StaffCredit:
+    """The day on which staff let the customer pay. The goods may leave the shop before it."""
+
+    pay_on: date
+    max_subtotal: int
+    """The basket that staff saw. A larger one needs their approval."""
+    actor: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Adjustments:
     """Everything that makes one order's price differ from the shop's rules."""
 
@@ -219,6 +229,7 @@ class Adjustments:
     """What the order that this one replaces had received when the recap was made."""
     exchange_of: str = ""
     """The number of the order whose returned units this one replaces."""
+    credit: StaffCredit | None = None
 
 
 SHIPPING: Final = "shipping"

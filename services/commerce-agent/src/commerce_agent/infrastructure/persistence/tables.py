@@ -153,6 +153,7 @@ conversations = Table(
     timestamp_column("next_at"),
     Column("attention", ARRAY(Text)),
     timestamp_column("attended_at"),
+    timestamp_column("staff_wrote_at"),
     timestamp_column("promised_at"),
     timestamp_column("agreed_at"),
     timestamp_column("reading_due_at"),

@@ -31,7 +31,11 @@ from gateway.interface.controllers.crm.conversations import (
 )
 from gateway.interface.controllers.crm.delivery import rates_controller, rules_controller
 from gateway.interface.controllers.crm.jobs import breaker_controller, dead_letter_controller
-from gateway.interface.controllers.crm.orders import correction_controller, notification_controller
+from gateway.interface.controllers.crm.orders import (
+    approval_controller,
+    correction_controller,
+    notification_controller,
+)
 from gateway.interface.controllers.crm.payments import (
     account_controller,
     bank_feed_controller,
@@ -87,6 +91,7 @@ CRM_ROUTERS = tuple(
         order_controller,
         correction_controller,
         adjustment_controller,
+        approval_controller,
         tracking_controller,
         return_controller,
         packing_controller,  # before the route that would match "ready" as an id

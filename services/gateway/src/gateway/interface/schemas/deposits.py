@@ -62,6 +62,11 @@ class DepositSettingsBody(RequestBody):
         description="Days until the rest is due, for an order without an agreed time. If left"
         " out, the rest is due by the ready day, or after 7 days if the order has none.",
     )
+    approval_above: MinorUnitsInput | None = Field(
+        default=None,
+        description="A cash or COD order from a chat waits for approval above this amount, in"
+        " minor units. Null for no limit. Unchanged if left out.",
+    )
     due_by_ready_day: bool = Field(
         default=False,
         description="True while the shop has not set `due_days`, which then reads 7. Sent back"
@@ -74,6 +79,7 @@ class DepositSettingsBody(RequestBody):
             rule=DepositRuleBody.model_validate(settings.rule) if settings.rule else None,
             min_total=settings.min_total,
             made_to_order_only=settings.made_to_order_only,
+            approval_above=settings.approval_above,
             round_to=settings.round_to,
             due_days=settings.due_days or DEFAULT_DUE_DAYS,
             due_by_ready_day=settings.due_days is None,
@@ -81,7 +87,9 @@ class DepositSettingsBody(RequestBody):
 
     def settings(self, current: DepositSettings) -> DepositSettings:
         """Return the new terms. A client of 0.3.0 does not reset the fields that it lacks."""
-        given = self.model_dump(include={"made_to_order_only", "round_to"}, exclude_unset=True)
+        given = self.model_dump(
+            include={"made_to_order_only", "round_to", "approval_above"}, exclude_unset=True
+        )
         is_sent_back = self.due_by_ready_day and self.due_days == DEFAULT_DUE_DAYS
         has_days = "due_days" in self.model_fields_set and not is_sent_back
         return replace(

@@ -420,6 +420,9 @@ class OrderResponse(ResponseBody):
         default=[], description="Tax and service charge that the prices already contain."
     )
     adjustments: AdjustmentsResponse = AdjustmentsResponse()
+    awaits_approval: bool = Field(
+        default=False, description="The customer has said yes, and staff must approve this draft."
+    )
     deal: DealResponse | None = Field(
         default=None, description="The latest deal. While it is `waiting`, there is no recap."
     )

@@ -1,6 +1,6 @@
 """Request and response schemas for an order's voucher, staff adjustments and refunds."""
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -99,6 +99,7 @@ class DealTermsResponse(ResponseBody):
     percent: int | None
     goods_total: MoneyAmount | None = Field(description="After discounts, without shipping or tax.")
     shipping_fee: MoneyAmount | None
+    pay_on: date | None = Field(default=None, description="The order is collected on this day.")
 
 
 class DealResponse(ResponseBody):

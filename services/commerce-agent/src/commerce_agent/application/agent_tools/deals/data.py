@@ -34,6 +34,9 @@ def deal_data(context: AgentContext, order: Order) -> dict[str, Any]:
     }
     data: dict[str, Any] = {"status": deal.status.value}
     data |= {name: format_money(each, context.language) for name, each in amounts.items() if each}
+    is_credit_over = deal.status is DealStatus.APPROVED and order.adjustments.credit is None
+    if terms.pay_on and not is_credit_over:
+        data["pay_on"] = terms.pay_on.isoformat()
     if terms.percent:
         data["percent"] = terms.percent
     if terms.goods_total and deal.subtotal != order.subtotal:

@@ -1,9 +1,12 @@
 """The agent tool that passes on a price which staff or a text promised. It sets no price."""
 
 import re
+from contextlib import suppress
 from dataclasses import dataclass, replace
+from datetime import date, datetime
 from functools import partial
 from typing import Final
+from zoneinfo import ZoneInfo
 
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
@@ -14,6 +17,7 @@ from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.deals import waiting_line
 from commerce_agent.domain.services.customer_texts.orders import basket_text
+from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, BadDeal, DealStatus, DealTerms
 from commerce_agent.domain.value_objects.replies import Block
@@ -61,6 +65,7 @@ class DealTools:
         goods_total: int | None = None,
         shipping_fee: int | None = None,
         source: str | None = None,
+        pay_on: str | None = None,
     ) -> ToolOutcome | None:
         """Ask staff to approve a deal, in major units. A discount of 0 withdraws a waiting one.
 
@@ -69,6 +74,8 @@ class DealTools:
         Raises `NoStaffDeal`, `DealDecided`, `NoOrder`, `BadDeal`.
         """
         terms = deal_terms(context, discount, percent, goods_total, shipping_fee)
+        if pay_on:
+            terms = replace(terms, pay_on=_day_to_pay(context, pay_on))
         try:
             basket = await self.customer_orders.find(context, None, OrderStatus.DRAFT)
         except NoOrder as error:
@@ -120,12 +127,13 @@ def waiting_for_staff(context: AgentContext, basket: Order) -> ToolOutcome:
     is_told = any(
         each.by in ("ai", "staff") and each.at > deal.proposed_at for each in context.history
     )
+    line = waiting_line(context.language, deal.terms)
     if is_told:
         outcome = _result(context, basket, f"{_NO_RECAP} The customer knows; do not repeat it.")
-        text = f"{basket_text(basket, context.language)}\n\n{waiting_line(context.language)}"
+        text = f"{basket_text(basket, context.language)}\n\n{line}"
         optional = Block(name=order_results.BASKET_BLOCK, text=text, is_owed=False)
         return replace(outcome, blocks=(optional,), kind=CallOutcome.ASKED_STAFF)
-    told = Block(name=DEAL_BLOCK, text=waiting_line(context.language))
+    told = Block(name=DEAL_BLOCK, text=line)
     outcome = _result(context, basket, _NO_RECAP, block=told.mark)
     no_recap = Block(name=order_results.BASKET_BLOCK, text="")
     return replace(outcome, blocks=(no_recap, told), kind=CallOutcome.ASKED_STAFF)
@@ -153,6 +161,16 @@ def _require_ground(context: AgentContext, basket: Order, source: str | None) ->
         return
     if deal.decided_at is not None and all(at < deal.decided_at for at in written):
         raise DealDecided
+
+
+def _day_to_pay(context: AgentContext, text: str) -> date:
+    """Raises `BadDeal`."""
+    today = context.now.astimezone(ZoneInfo(context.timezone)).date()
+    with suppress(ValueError):
+        day = datetime.fromisoformat(text).date()
+        if 0 <= (day - today).days <= MAX_DUE_DAYS:
+            return day
+    raise BadDeal("pay_on must be a date as YYYY-MM-DD, from today to a year from now.")
 
 
 def deal_terms(

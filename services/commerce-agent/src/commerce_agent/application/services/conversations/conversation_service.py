@@ -280,6 +280,8 @@ async def queue_staff_reply(
     )
     await record_first_reply(uow, conversation, actor=actor, at=at)
     await schedule_reading(uow, conversation, at=at, by_staff=True)
+    if member_id is not None:
+        conversation.record_staff_message(at)
     uow.tx.record(
         StaffReplied(
             tenant_id=conversation.tenant_id,

@@ -234,6 +234,6 @@ async def _earliest_time(
         at = max(at, written_at + tenant.follow_ups[follow_up.kind].delay)
     if follow_up.kind is FollowUpKind.ABANDONED_BASKET and follow_up.order_id is not None:
         basket = await uow.orders.get(follow_up.order_id)
-        if basket.waiting_deal:  # it is the customer who waits for the shop
+        if basket.waiting_deal or basket.awaits_approval:  # the customer waits for the shop
             at += tenant.follow_ups[follow_up.kind].delay
     return after_quiet_hours(tenant, at)

@@ -163,6 +163,8 @@ class OutgoingMessageIngestor:
         if not marks and (is_latest or not recovered):
             conversation.attend(at=now)
         conversation.record_activity(sent_at)
+        if not marks:  # WhatsApp's times have whole seconds
+            conversation.record_staff_message(min(sent_at + timedelta(seconds=1), now))
         if not marks and not recovered:
             await self._handle_typed_reply(uow, conversation, message_id, sent_at, now)
         if not marks:

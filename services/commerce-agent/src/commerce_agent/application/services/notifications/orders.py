@@ -18,6 +18,7 @@ from commerce_agent.application.services.notifications.send import (
     template_part,
 )
 from commerce_agent.application.services.notifications.templates import find_custom_template
+from commerce_agent.application.services.payment_questions import has_staff_written, wait_for_staff
 from commerce_agent.application.tasks import instructions_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.template import TemplateValues, fill_best
@@ -159,10 +160,12 @@ class OrderNotifier:
         may_be_paid = occasion in _SAYS_UNPAID and bool(await uow.payment_proofs.waiting_for(order))
         if may_be_paid and occasion not in _TELLS_OF_CHANGE:
             return
-        if occasion is NotificationKind.EXPIRED and await uow.orders.is_ordered_again(order):
+        if occasion is NotificationKind.EXPIRED and await _is_expiry_outdated(uow, order):
             return
 
         earliest = _earliest_time(tenant, order, occasion, at)
+        if occasion is NotificationKind.REMINDER and earliest <= at:
+            earliest = await wait_for_staff(uow, order, at=at) or at
         if earliest > at:
             await uow.tx.enqueue(notification_task(occasion, order.id, at=earliest))
             return
@@ -178,6 +181,13 @@ class OrderNotifier:
             may_be_paid=may_be_paid,
         )
         await _send_once(uow, conversation, notification, claim)
+
+
+async def _is_expiry_outdated(uow: UnitOfWork, order: Order) -> bool:
+    """Check whether the customer has ordered again, or staff have written, since the expiry."""
+    if await uow.orders.is_ordered_again(order):
+        return True
+    return await has_staff_written(uow, order, since=order.expires_at)
 
 
 async def _send_once(
@@ -257,9 +267,16 @@ async def _render_and_queue(
         uow, conversation, text, author=AUTHOR, reply_id=reply_id, fallback=fallback, image=image
     )
 
-    asks_to_pay = occasion in _ASKS_TO_PAY and not notification.may_be_paid
-    if asks_to_pay and notification.order.needs_link and not instructions:
+    if notification.order.needs_link and not instructions and await _renews_link(uow, notification):
         await uow.tx.enqueue(instructions_task(notification.order.id))
+
+
+async def _renews_link(uow: UnitOfWork, notification: _Notification) -> bool:
+    """Check for a request to pay, or a reminder whose link closed while it waited for staff."""
+    order = notification.order
+    if notification.occasion is NotificationKind.REMINDER:
+        return await has_staff_written(uow, order, since=order.confirmed_at)
+    return notification.occasion in _ASKS_TO_PAY and not notification.may_be_paid
 
 
 def _payment_instructions(notification: _Notification) -> PaymentInstructions | None:
@@ -488,23 +505,27 @@ async def announce_placed(
             continue  # a queued reply is dropped only when the owner changes
         order = await uow.orders.get(each.order_id)
         tenant = await uow.tenants.get(order.tenant_id)
-        now = await uow.now()
         if tenant.awaits_review(order.confirmed_at):
             continue  # it may have been announced and paid since the backup
-        payments = await uow.payments.of_order(order.id)
-        proofs = await uow.payment_proofs.waiting_for(order)
-        instructions = (
-            None if proofs else current_instructions(tenant, order, payments, language, now)
-        )
-        steps = instructions.steps if instructions else ""
-        zone = tenant.timezone
-        texts.append(
-            placed_text(order, language, timezone=zone, now=now, steps=steps, proofs=proofs)
-        )
-        images += [instructions.image] if instructions and instructions.image else []
+        text, own_images = await confirmation_of(uow, order, language)
+        texts.append(text)
+        images += own_images
     if texts:
         await send_notice(uow, conversation, "\n\n".join((*texts, then)), images, reply_id=reply_id)
     return bool(texts)
+
+
+async def confirmation_of(uow: UnitOfWork, order: Order, language: str) -> tuple[str, list[str]]:
+    """Return the text and images that confirm a placed order and say how to pay it."""
+    tenant = await uow.tenants.get(order.tenant_id)
+    now = await uow.now()
+    payments = await uow.payments.of_order(order.id)
+    proofs = await uow.payment_proofs.waiting_for(order)
+    instructions = None if proofs else current_instructions(tenant, order, payments, language, now)
+    steps = instructions.steps if instructions else ""
+    zone = tenant.timezone
+    text = placed_text(order, language, timezone=zone, now=now, steps=steps, proofs=proofs)
+    return text, [instructions.image] if instructions and instructions.image else []
 
 
 async def send_notice(

@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import name_or_default
-from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text
+from commerce_agent.domain.services.customer_texts.orders import deadline_text, pay_text
 from commerce_agent.domain.services.customer_texts.payments import (
     PaymentInstructions,
     code_text,
@@ -35,7 +35,7 @@ def how_to_pay(
     order: Order, payment: Payment, language: str, *, timezone: str, now: datetime
 ) -> PaymentInstructions:
     """Return the text and, for QRIS, the image for a payment that has been issued."""
-    until = clock_text(payment.closes_at, timezone=timezone, now=now)
+    until = deadline_text(payment.closes_at, language, timezone=timezone, now=now)
     if payment.code is None:
         text = pay_text(order, language, amount=payment.amount, url=payment.url, until=until)
         return PaymentInstructions(text)

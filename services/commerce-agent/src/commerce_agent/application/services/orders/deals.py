@@ -1,5 +1,6 @@
 """Deals on a basket: the agent proposes them, and staff decide."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
@@ -51,8 +52,11 @@ class DealService:
         *,
         actor: str,
         expected_version: int | None = None,
+        check: Callable[[Order], None] | None = None,
     ) -> Order:
-        """Set the deal's discount and shipping fee in the name of ``actor``.
+        """Set the deal's discount, shipping fee and day to pay in the name of ``actor``.
+
+        ``check`` gets the basket under its lock, and raises to refuse the approval.
 
         Raises:
             OrderNotFound, NoDealWaiting: there is nothing to approve.
@@ -64,6 +68,8 @@ class DealService:
             order = await uow.orders.get(order_id)
             order.require_waiting_deal()
             expect_version(order.version, expected_version)
+            if check is not None:
+                check(order)
             original = await uow.orders.get(order.replaces) if order.replaces else None
             if original is not None and is_change_void(original):
                 require_changeable(original)

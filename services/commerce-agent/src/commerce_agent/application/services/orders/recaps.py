@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import datetime
+from zoneinfo import ZoneInfo
 
 from commerce_agent.application.services.delivery import add_shipping_terms
 from commerce_agent.application.services.order_terms import products_in
@@ -51,6 +52,11 @@ async def show_order(
         ),
         ready=await ready_day_of(uow, order, at=at),
     )
+    credit = order.adjustments.credit
+    if credit and credit.pay_on < at.astimezone(ZoneInfo(tenant.timezone)).date():
+        order.adjust(replace(order.adjustments, credit=None))
+    elif credit:  # all of it is due on that day
+        terms = replace(terms, deposit=DepositTerms(by_staff_only=True))
     terms = await add_shipping_terms(uow, order, terms, at=at, warnings=warnings)
     if proposes_payment or order.payment_method is not None:  # last: it depends on the total
         terms = await with_payment_terms(uow, order, terms, at=at, by_staff=not proposes_payment)

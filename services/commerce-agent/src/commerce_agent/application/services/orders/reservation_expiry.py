@@ -1,12 +1,13 @@
 """Expiry of stock reservations: releases unpaid stock unless a payment may be in progress."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.services.orders.order_service import CUSTOMER
 from commerce_agent.application.services.orders.transitions import open_payment
+from commerce_agent.application.services.payment_questions import wait_for_staff
 from commerce_agent.application.services.payments.cod.collections import follow_collection
 from commerce_agent.application.services.payments.endings import cancel_order
 from commerce_agent.application.services.payments.escalations import (
@@ -26,6 +27,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.services.payments.deposits import rest_request_time
 from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -108,7 +110,7 @@ async def _wait_for_restore_review(uow: UnitOfWork, order: Order) -> None:
 async def _end_or_extend(
     uow: UnitOfWork, order: Order, payment: Payment | None, *, is_answered: bool, at: datetime
 ) -> None:
-    """Cancel or expire an overdue order, or hold it a little longer for its open payment."""
+    """Cancel or expire an overdue order, or hold it longer for its open payment or for staff."""
     cancellation = order.called_off
     if cancellation is not None and is_answered:
         payment = None  # an unused payment page does not block a cancellation
@@ -127,6 +129,9 @@ async def _end_or_extend(
         await cancel_order(uow, order, cancellation, at=at)
         if cancellation.actor == CUSTOMER:  # they were told that it would take a while
             await uow.tx.enqueue(notification_task(NotificationKind.CANCELLED, order.id))
+    elif until := await wait_for_staff(uow, order, at=at):
+        if order.is_overdue(at):  # a proof or a correction has moved it during the wait
+            order.hold_until(until, at=at)
     else:
         order.expire(at=at)
         await uow.stock.release(order)
@@ -141,5 +146,16 @@ async def _schedule_next_step(uow: UnitOfWork, order: Order, *, at: datetime) ->
     await watch_proof(uow, order, at=at)
     if order.holds_stock and order.expires_at is not None:
         await uow.tx.enqueue(expiry_task(order))
+    elif until := await _rest_waits_until(uow, order, at=at):
+        await uow.tx.enqueue(replace(expiry_task(order), available_at=until))
     else:
         await process_rest(uow, order, at=at)
+
+
+async def _rest_waits_until(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
+    """Return until when a request for the rest that is due now waits for staff, if it does."""
+    if not order.owes_rest or order.proof_at is not None:
+        return None
+    ask_at = rest_request_time(await uow.tenants.get(order.tenant_id), order, at)
+    is_due = ask_at is not None and ask_at <= at
+    return await wait_for_staff(uow, order, at=at) if is_due else None

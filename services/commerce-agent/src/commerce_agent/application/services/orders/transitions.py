@@ -4,7 +4,8 @@ Each runs in the caller's transaction.
 """
 
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime, time, timedelta
+from zoneinfo import ZoneInfo
 
 from commerce_agent.application.services.order_numbers import allocate_number
 from commerce_agent.application.services.orders.changes import PLATFORM, find_replaced
@@ -27,6 +28,7 @@ from commerce_agent.domain.entities.order import CancellationRequest, Order, Rec
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.services.orders.approvals import needs_approval
 from commerce_agent.domain.services.payments.deadlines import hold_for, hold_until_pick_up
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
@@ -60,11 +62,15 @@ async def confirm_order(
     that they did not confirm in the chat. ``basket_id`` is the basket that a staff order replaces.
     ``placed_at`` is the time of a sale that is recorded afterwards.
 
+    A yes from the chat that `needs_approval` leaves a basket that waits for staff.
     Raises as `OrderService.confirm` does.
     """
     tenant = await uow.tenants.get(order.tenant_id)
     replaced = await find_replaced(uow, order)
     await _require_confirmable(uow, tenant, order, replaced, in_chat=in_chat)
+    if in_chat and needs_approval(order, tenant.payment_settings.deposits, replaced):
+        order.request_approval(agreed, at=at, note=note, scheduled_for=scheduled_for)
+        return
     hold = hold_for(tenant, order, at, scheduled_for)
     if in_chat:
         hold = max(hold, hold_until_pick_up(tenant, order, at, scheduled_for))
@@ -152,6 +158,10 @@ async def _await_payment(
     if not order.total.amount and (order.charges or order.payment_method):
         await uow.flush()  # the database follows the statuses one at a time
         await complete_sale(uow, order, at=at)
+    elif (credit := order.adjustments.credit) and not order.collect_later:
+        due_at = datetime.combine(credit.pay_on, time(12), ZoneInfo(tenant.timezone))
+        order.allow_collect_later(at=at, due_at=due_at, actor=credit.actor)
+        await process_rest(uow, order, at=at)
     elif order.is_on_credit:
         await process_rest(uow, order, at=at)
     elif not order.is_recorded:

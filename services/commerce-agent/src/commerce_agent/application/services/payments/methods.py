@@ -154,6 +154,12 @@ async def direct_methods(uow: UnitOfWork, order: Order) -> list[PaymentMethod]:
     return [each for each in choices.available if not each.needs_provider]
 
 
+async def prepaid_methods(uow: UnitOfWork, order: Order) -> list[PaymentMethod]:
+    """Return the methods by which a shown basket could be paid in advance."""
+    choices = await _choices(uow, order, _total_before_payment(order))
+    return [each for each in choices.available if not each.is_paid_at_hand_over]
+
+
 async def require_method(uow: UnitOfWork, order: Order, wanted: PaymentMethod) -> None:
     """Raise `PaymentMethodUnavailable` unless the shown basket has got the wanted method."""
     assert order.delivery is not None
@@ -188,6 +194,8 @@ async def _choices(
     settings = (await uow.tenants.get(order.tenant_id)).payment_settings
     needs_provider = any(each.needs_provider for each in settings.methods)
     can_link = needs_provider and await has_provider(uow, order)
+    if order.needs_prepayment and order.is_open and order.adjustments.credit is None:
+        needs_deposit |= settings.deposits.needs_approval(total.amount)
     return PaymentChoices.of(
         settings, order.delivery, total, has_provider=can_link, needs_deposit=needs_deposit
     )

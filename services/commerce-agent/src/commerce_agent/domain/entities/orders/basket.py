@@ -274,6 +274,8 @@ class Basket(OrderState):
             bill, replace(terms.under(rule, self.delivery, self.adjustments), ready=None)
         )
         self.ready = terms.ready
+        if self.shown != self.recap:
+            self.approval_requested_at = None
         self.shown = self.recap
         self.shown_at = at
         self.asked_in = None
@@ -318,20 +320,7 @@ class Basket(OrderState):
             IllegalOrderTransition: the order is not a draft.
             RecapOutdated: the recap differs from the order or is older than `RECAP_TTL`.
         """
-        self._require_transition(OrderStatus.CONFIRMED)
-        if self.shown is None or self.shown_at is None or agreed != self.shown:
-            raise RecapOutdated
-        if in_chat and self.asked_in is None:
-            raise RecapOutdated
-        if self.recap != agreed or at - self.shown_at > RECAP_TTL:
-            raise RecapOutdated
-        if scheduled_for is not None:
-            self._add_agreed_time(scheduled_for)
-        if note.lower() not in self.note.lower():
-            notes = "; ".join(filter(None, (self.note, note)))
-            self.note = optional_line(
-                notes[: limits.ORDER_NOTE], field="note", longest=limits.ORDER_NOTE
-            )
+        self._take_yes(agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for)
         self.status = OrderStatus.CONFIRMED
         self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
         deadline = self.reservation_start(at) + hold
@@ -348,6 +337,31 @@ class Basket(OrderState):
                 at_counter=self.at_counter,
             )
         )
+
+    def _take_yes(
+        self,
+        agreed: Recap,
+        *,
+        at: datetime,
+        in_chat: bool,
+        note: str,
+        scheduled_for: datetime | None,
+    ) -> None:
+        """Check that a yes is to the present recap, and add the note and time that came with it."""
+        self._require_transition(OrderStatus.CONFIRMED)
+        if self.shown is None or self.shown_at is None or agreed != self.shown:
+            raise RecapOutdated
+        if in_chat and self.asked_in is None:
+            raise RecapOutdated
+        if self.recap != agreed or at - self.shown_at > RECAP_TTL:
+            raise RecapOutdated
+        if scheduled_for is not None:
+            self._add_agreed_time(scheduled_for)
+        if note.lower() not in self.note.lower():
+            notes = "; ".join(filter(None, (self.note, note)))
+            self.note = optional_line(
+                notes[: limits.ORDER_NOTE], field="note", longest=limits.ORDER_NOTE
+            )
 
     def _add_agreed_time(self, time: datetime) -> None:
         """Add the time that came with the yes. Raises `RecapOutdated` if the recap has another."""
@@ -379,9 +393,11 @@ class Basket(OrderState):
         self.deposit = 0
         self.ready = None
         self.shown = self.shown_at = self.asked_in = None
+        self.approval_requested_at = None
 
     def _canonical(self) -> str:
         delivery = self.delivery
+        credit = self.adjustments.credit
         return json.dumps(
             {
                 "order": str(self.id),
@@ -403,6 +419,7 @@ class Basket(OrderState):
                 "note": self.note,
                 **({"payment": self.payment_method} if self.payment_method else {}),
                 **({"deposit": self.deposit} if self.deposit else {}),
+                **({"pay_on": credit.pay_on.isoformat()} if credit else {}),
                 **({"ready": self.ready.day.isoformat()} if self.ready else {}),
             },
             ensure_ascii=False,

@@ -64,7 +64,7 @@ class Negotiation(Basket):
         deal = self.deal
         if deal is None or deal.status not in (DealStatus.WAITING, DealStatus.APPROVED):
             return
-        rest = deal.terms.only_goods() if is_shipping else deal.terms.only_shipping()
+        rest = deal.terms.only_goods() if is_shipping else deal.terms.without_discount()
         if rest != NO_DEAL:
             self.deal = replace(deal, terms=rest)
         elif self.waiting_deal:
@@ -102,6 +102,9 @@ class Negotiation(Basket):
 
     def is_priced_as(self, terms: DealTerms, *, at: datetime) -> bool:
         """Check whether staff have already set what these terms ask for."""
+        credit = self.adjustments.credit
+        if terms.pay_on not in (None, credit and credit.pay_on):
+            return False
         deal = Deal(terms=terms, subtotal=self.subtotal, proposed_at=at)
         wanted = terms.shipping_fee
         fee = self.adjustments.shipping_fee

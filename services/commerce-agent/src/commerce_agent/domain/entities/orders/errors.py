@@ -121,3 +121,8 @@ def illegal_transition(status: str, target: str) -> IllegalOrderTransition:
         "an order that is %(status)s cannot become %(target)s", status=status, target=target
     )
     return IllegalOrderTransition(text, status=status, target=target)
+
+
+class NoApprovalWaiting(Conflict):
+    code = "no_approval_waiting"
+    message = "This order no longer waits for approval. It has been decided or changed."

@@ -1,5 +1,6 @@
 """The money of an order: what is due, and how it is paid, given up or taken back."""
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from commerce_agent.domain.entities.orders.errors import (
@@ -16,6 +17,7 @@ from commerce_agent.domain.events.order_events import (
     OrderHoldExtended,
     OrderPaid,
     OrderPartPaid,
+    OrderPaymentQuestioned,
     OrderProofReceived,
     OrderProofRejected,
     OrderRefunded,
@@ -249,6 +251,16 @@ class Settlement(OrderState):
         self.expires_at = until
         self._record(OrderHoldExtended(**self._event_fields(at), expires_at=until))
 
+    def open_payment_question(self, *, at: datetime) -> None:
+        """Ask staff whether the order was paid."""
+        self.payment_question_at = at
+        self._record(OrderPaymentQuestioned(**self._event_fields(at)))
+
+    def close_payment_question(self, *, at: datetime) -> None:
+        """Note that the books are right now, whatever staff have written so far."""
+        self.payment_question_at = None
+        self.payment_known_at = at
+
     def receive_proof(self, *, at: datetime, is_reserved_again: bool = False) -> None:
         """Wait for staff to check a payment proof. Raises `IllegalOrderTransition`.
 
@@ -276,6 +288,7 @@ class Settlement(OrderState):
     def reject_proof(self, *, actor: str, hold: timedelta, at: datetime) -> None:
         """Do as `close_proof`, because the money has not arrived."""
         self.close_proof(hold=hold, at=at)
+        self.close_payment_question(at=at)
         self._record(
             OrderProofRejected(**self._event_fields(at), number=self.number or "", actor=actor)
         )
@@ -308,6 +321,7 @@ class Settlement(OrderState):
             BadOrder: the amount is more than is outstanding.
         """
         self._require_settles(amount)
+        self.close_payment_question(at=at)
         self.paid += amount
         uncollected = self.uncollected if is_remittance else max(self.uncollected - amount, 0)
         self.uncollected = min(uncollected, self.outstanding.amount)
@@ -385,6 +399,9 @@ class Settlement(OrderState):
         self.require_not_covered()
         if self.collect_later and due_at in (None, self.due_at):
             return
+        self.close_payment_question(at=at)
+        if self.collect_later:  # the new due date replaces the day of a deal
+            self.adjustments = replace(self.adjustments, credit=None)
         self.collect_later = True
         self.rest_asked_at = None
         self.due_at = due_at or self.due_at or not_before(self.ready, at + (term or REST_TERM))
@@ -398,6 +415,7 @@ class Settlement(OrderState):
     def request_rest(self, *, at: datetime, actor: str = "") -> None:
         """Note that the customer is asked for all that is outstanding."""
         self.rest_asked_at = at
+        self.close_payment_question(at=at)
         self._record(
             OrderRestRequested(**self._event_fields(at), number=self.number or "", actor=actor)
         )
@@ -489,6 +507,7 @@ class Settlement(OrderState):
                 Detail("an order that is %(status)s cannot be reopened", status=self.status.value)
             )
         self.status = OrderStatus.CONFIRMED
+        self.close_payment_question(at=at)
         self._take_back(WriteOffKind.WAIVED, self.written_off_as(WriteOffKind.WAIVED), at)
         if self.is_sent_cod:
             self.uncollected += uncollected

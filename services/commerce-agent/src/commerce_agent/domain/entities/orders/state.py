@@ -109,6 +109,14 @@ class OrderState(Aggregate):
     """Staff agreed the sale with the customer themselves, so it does not expire."""
     is_silent: bool = False
     """The customer gets only the messages about it that staff ask for."""
+    approval_requested_at: datetime | None = None
+    """Since when the customer's yes waits for staff. A change to the recap ends the wait."""
+    needs_prepayment: bool = False
+    """Staff have declined to take this basket without prepayment."""
+    payment_question_at: datetime | None = None
+    """Since when staff are asked whether it was paid."""
+    payment_known_at: datetime | None = None
+    """When money last came, or staff last dealt with what is unpaid."""
     at_counter: bool = field(default=False, init=False)
     """True while it is placed, paid and handed over in one step. Only its events store this."""
 
@@ -117,6 +125,10 @@ class OrderState(Aggregate):
         """The deal that staff have yet to decide. The basket has no recap meanwhile."""
         is_waiting = self.deal is not None and self.deal.status is DealStatus.WAITING
         return self.deal if is_waiting and self.is_open else None
+
+    @property
+    def awaits_approval(self) -> bool:
+        return self.is_open and self.approval_requested_at is not None
 
     @property
     def is_open(self) -> bool:

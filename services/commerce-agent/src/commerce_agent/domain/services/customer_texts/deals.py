@@ -4,13 +4,16 @@ from typing import Final
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.system import language_of
-from commerce_agent.domain.value_objects.orders.deals import DealStatus
+from commerce_agent.domain.value_objects.orders.deals import DealStatus, DealTerms
 
 _TEXTS: Final = {
     "id": {
         "waiting": "Harganya kami konfirmasi dulu ke tim ya, Kak. Nanti kami kabari di sini.",
         "set": "Harganya sudah dikonfirmasi tim kami ya, Kak.",
         "declined": "Maaf, Kak, harga khusus yang tadi belum bisa kami berikan.",
+        "waiting_day": "Tanggal bayarnya kami konfirmasi dulu ke tim ya, Kak. Nanti kami kabari.",
+        "set_day": "Tanggal bayarnya sudah dikonfirmasi tim kami ya, Kak.",
+        "declined_day": "Maaf, Kak, pembayarannya belum bisa ditunda.",
         "address": "Mau dikirim ke alamat mana, Kak?",
         "go_on": "Balas pesan ini untuk melanjutkan pesanannya ya.",
         "reason": "Disepakati di chat",
@@ -19,6 +22,9 @@ _TEXTS: Final = {
         "waiting": "Our team is confirming the price. We will let you know here.",
         "set": "Our team has confirmed the price.",
         "declined": "Sorry, we cannot give that special price.",
+        "waiting_day": "Our team is confirming the day to pay. We will let you know here.",
+        "set_day": "The day to pay is confirmed.",
+        "declined_day": "Sorry, the payment cannot wait until then.",
         "address": "Which address shall we send it to?",
         "go_on": "Reply to this message to go on with your order.",
         "reason": "Agreed in the chat",
@@ -26,8 +32,8 @@ _TEXTS: Final = {
 }
 
 
-def waiting_line(language: str) -> str:
-    return _words(language)["waiting"]
+def waiting_line(language: str, terms: DealTerms | None = None) -> str:
+    return _words(language)["waiting" if terms is None or terms.sets_price else "waiting_day"]
 
 
 def decision_line(order: Order, language: str) -> str:
@@ -35,6 +41,8 @@ def decision_line(order: Order, language: str) -> str:
     deal = order.deal
     is_latest = deal is not None and deal.decided_at == order.recap_due_since
     is_declined = deal is not None and is_latest and deal.status is DealStatus.DECLINED
+    if deal is not None and is_latest and not deal.terms.sets_price:
+        return _words(language)["declined_day" if is_declined else "set_day"]
     return _words(language)["declined" if is_declined else "set"]
 
 

@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.domain.entities.order import Order, OrderLine, PriceChange
 from commerce_agent.domain.entities.payments.proof import Proof
 from commerce_agent.domain.services.customer_texts.delivery import (
+    date_text,
     detail_lines,
     people_lines,
     time_lines,
@@ -65,6 +66,7 @@ _TEXTS: Final = {
         "ask": "Balas *YA* untuk memesan.",
         "placed": "✅ Pesanan *{number}* sudah kami catat.\nTotal: {total}",
         "hold": "Barangnya kami simpan sampai {until}.",
+        "pay_on": "Dibayar paling lambat {day}",
         "how": "💳 *Cara bayar*",
         "nothing_due": "Tidak ada yang perlu dibayar. Pesanannya segera kami siapkan.",
         "order": "📦 Pesanan *{number}*: {status}",
@@ -115,6 +117,7 @@ _TEXTS: Final = {
         "ask": "Reply *YES* to order.",
         "placed": "✅ We have your order *{number}*.\nTotal: {total}",
         "hold": "We keep it for you until {until}.",
+        "pay_on": "To be paid by {day}",
         "how": "💳 *How to pay*",
         "nothing_due": "There is nothing to pay. We are getting it ready.",
         "order": "📦 Order *{number}*: {status}",
@@ -308,7 +311,7 @@ def placed_text(
     if order.status.is_paid:
         lines.append(words["nothing_due"])
     elif order.expires_at and order.payment_method is not PaymentMethod.COD:
-        until = clock_text(order.expires_at, timezone=timezone, now=now)
+        until = deadline_text(order.expires_at, language, timezone=timezone, now=now)
         if not steps or order.is_paid_at_hand_over:
             lines.append(words["hold"].format(until=until))
     return "\n".join((*lines, "", words["how"], steps) if steps else lines)
@@ -418,6 +421,13 @@ def clock_text(moment: datetime, *, timezone: str, now: datetime) -> str:
     return local.strftime("%H.%M" if local.date() == today.date() else "%d/%m %H.%M")
 
 
+def deadline_text(moment: datetime, language: str, *, timezone: str, now: datetime) -> str:
+    """Do as `clock_text`, in Indonesian with "pukul": a bare ``12.09`` looks like a date."""
+    clock = clock_text(moment, timezone=timezone, now=now)
+    day, _, time = clock.rpartition(" ")
+    return clock if language == "en" else f"{day} pukul {time}".lstrip()
+
+
 def _bill(order: Order, language: str, other_methods: str = "") -> Iterator[str]:
     """Yield the items, then one line each for fees, total, place, people and payment."""
     summary = (
@@ -474,6 +484,8 @@ def _dues(order: Order, language: str) -> Iterator[str]:
     """Yield what is paid, due now and due later, unless simply the total is due."""
     if not order.is_open and order.status is not OrderStatus.CONFIRMED:
         return
+    if credit := order.adjustments.credit:
+        yield _words(language)["pay_on"].format(day=date_text(credit.pay_on, language))
     paid, now, rest = dues_of(order)
     amounts = {"received": paid}
     if 0 < now < rest:

@@ -188,7 +188,7 @@ def instructions_text(order: Order, settings: PaymentSettings, language: str, *,
     method = order.payment_method
     words = _words(language)
     assert method is not None
-    is_apart = method.is_paid_at_hand_over and order.is_deposit_due
+    is_apart = method.is_paid_at_hand_over and (order.is_deposit_due or order.adjustments.credit)
     lines = [payment_head(order, order.due_now, language), words["at_shop" if is_apart else method]]
     if method is PaymentMethod.BANK_TRANSFER:
         lines += _account_lines(settings, language)
@@ -197,6 +197,11 @@ def instructions_text(order: Order, settings: PaymentSettings, language: str, *,
     if method.needs_proof:
         lines.append(f"{until and words['until'].format(until=until)} {words['proof']}".strip())
     return "\n".join(lines)
+
+
+def either_method(methods: Sequence[PaymentMethod], language: str) -> str:
+    """Name methods as alternatives."""
+    return _either(list(_names(methods, language).values()), language)
 
 
 def ways_to_pay(settings: PaymentSettings, language: str) -> Iterator[str]:
@@ -212,8 +217,7 @@ def ways_to_pay(settings: PaymentSettings, language: str) -> Iterator[str]:
     if PaymentMethod.CASH in settings.methods:
         yield words["at_shop"]
     if by_provider := [method for method in settings.methods if method.needs_provider]:
-        names = list(_names(by_provider, language).values())
-        yield words["on_request"].format(methods=_either(names, language))
+        yield words["on_request"].format(methods=either_method(by_provider, language))
 
 
 def _account_lines(settings: PaymentSettings, language: str) -> list[str]:

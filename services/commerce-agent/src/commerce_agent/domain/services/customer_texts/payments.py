@@ -9,7 +9,10 @@ from zoneinfo import ZoneInfo
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.customer_texts.orders import clock_text, receipt_text
+from commerce_agent.domain.services.customer_texts.orders import (
+    deadline_text,
+    receipt_text,
+)
 from commerce_agent.domain.services.customer_texts.payment_methods import instructions_text
 from commerce_agent.domain.services.customer_texts.proofs import proof_text
 from commerce_agent.domain.services.text.money_format import format_money
@@ -202,7 +205,8 @@ def payment_instructions(
         return None
     if method is PaymentMethod.BANK_TRANSFER and not settings.bank_accounts:
         return None
-    until = clock_text(order.expires_at, timezone=timezone, now=now) if order.expires_at else ""
+    deadline = order.expires_at
+    until = deadline_text(deadline, language, timezone=timezone, now=now) if deadline else ""
     text = instructions_text(order, settings, language, until=until)
     return PaymentInstructions(text, settings.qris_image if method is PaymentMethod.QRIS else None)
 

@@ -1,7 +1,7 @@
-"""A deal: a discount or shipping fee that staff or a text promised, as the agent reports it."""
+"""A deal: a price or a day to pay that staff or a text promised, as the agent reports it."""
 
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 
 from commerce_agent.domain.value_objects.orders.shipping_rule import MAX_FEE
@@ -36,13 +36,14 @@ class DealStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DealTerms:
-    """At most one way to lower the price of the goods, and a shipping fee. Raises `BadDeal`."""
+    """At most one way to lower the goods' price, a fee, and a day to pay. Raises `BadDeal`."""
 
     discount: Money | None = None
     percent: int | None = None
     goods_total: Money | None = None
     """What the goods cost after all discounts, without shipping and tax."""
     shipping_fee: Money | None = None
+    pay_on: date | None = None
 
     def __post_init__(self) -> None:
         if sum(each is not None for each in (self.discount, self.percent, self.goods_total)) > 1:
@@ -56,7 +57,14 @@ class DealTerms:
 
     @property
     def lowers_goods(self) -> bool:
-        return self != self.only_shipping()
+        return self != self.without_discount()
+
+    @property
+    def sets_price(self) -> bool:
+        return self.lowers_goods or self.shipping_fee is not None
+
+    def without_discount(self) -> "DealTerms":
+        return DealTerms(shipping_fee=self.shipping_fee, pay_on=self.pay_on)
 
     def only_shipping(self) -> "DealTerms":
         return DealTerms(shipping_fee=self.shipping_fee)

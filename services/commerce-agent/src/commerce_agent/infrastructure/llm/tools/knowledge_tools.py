@@ -13,8 +13,8 @@ from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, Wit
 from shared.kernel import limits
 
 Amount = Annotated[int | None, Field(ge=0, le=MAX_AMOUNT)]
-_SOURCE = "The exact words of the shop's text that promise it, if any"
-_SEND_IMAGE = "Attach the best match's image (a size chart, a menu) if the customer needs to see it"
+_SOURCE = "Quote the shop's text, if any"
+_SEND_IMAGE = "Attach the best match's image (size chart, menu) if they need it"
 
 
 class SearchKnowledge(ToolArguments):
@@ -30,6 +30,7 @@ class DealAmounts(ToolArguments):
 
 
 class Deal(DealAmounts):
+    pay_on: Annotated[str | None, Field(description="YYYY-MM-DD")] = None
     source: Annotated[
         str | None, Field(max_length=limits.AGENT_TICKET_TEXT, description=_SOURCE)
     ] = None
@@ -72,8 +73,8 @@ def knowledge_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         deal: Deal | None = None,
     ) -> ToolOutcome | None:
         """Ask staff what the passages leave open, or open a ticket. A block says that you asked.
-        deal: a price that staff agreed here, or that a text of the shop promises. They approve
-        it first, so announce no recap."""
+        deal: a price or day to pay that staff agreed here, or a shop text promises. They
+        approve it first, so announce no recap."""
         if deal and deal.names_terms:
             return await executors["propose_deal"](context, **dict(deal))
         if ticket:

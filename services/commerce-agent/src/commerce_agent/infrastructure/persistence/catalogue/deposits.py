@@ -21,6 +21,7 @@ def to_deposit(stored: Mapping[str, Any] | None) -> DepositRule | None:
 
 def deposit_settings_row(settings: DepositSettings) -> dict[str, Any]:
     """Return two keys for the enclosing object: 0.3.0 refuses unknown keys in ``deposits``."""
+    limit = settings.approval_above
     return {
         "deposits": {
             "rule": deposit_row(settings.rule),
@@ -31,6 +32,7 @@ def deposit_settings_row(settings: DepositSettings) -> dict[str, Any]:
             "made_to_order_only": settings.made_to_order_only,
             "round_to": settings.round_to,
             "has_due_days": settings.due_days is not None,
+            **({} if limit is None else {"approval_above": limit}),
         },
     }
 
@@ -44,6 +46,7 @@ def to_deposit_settings(stored: Mapping[str, Any]) -> DepositSettings:
         rule=to_deposit(terms.get("rule")),
         min_total=terms.get("min_total", 0),
         made_to_order_only=options.get("made_to_order_only", False),
+        approval_above=options.get("approval_above"),
         round_to=options.get("round_to", 0),
         due_days=days if options.get("has_due_days", days != DEFAULT_DUE_DAYS) else None,
     )

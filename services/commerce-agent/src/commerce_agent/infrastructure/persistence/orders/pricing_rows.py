@@ -18,6 +18,7 @@ from shared.kernel.money import Money
 
 _TERMS: Final = TypeAdapter(PriceTerms)
 _DEAL: Final = TypeAdapter(Deal)
+_CREDIT: Final = TypeAdapter(pricing.StaffCredit)
 
 
 def terms_row(terms: PriceTerms) -> Any:
@@ -86,6 +87,8 @@ def adjustments_row(adjustments: pricing.Adjustments) -> Row:
         row["lapsed_code"] = adjustments.lapsed_code
     if adjustments.deposit:
         row["deposit"] = deposit_row(adjustments.deposit)
+    if adjustments.credit:
+        row["credit"] = _CREDIT.dump_python(adjustments.credit, mode="json")
     if adjustments.carried:
         row["carried"] = adjustments.carried
     if adjustments.exchange_of:
@@ -109,6 +112,7 @@ def to_adjustments(row: Mapping[str, Any]) -> pricing.Adjustments:
         shipping_fee=fee and pricing.StaffShippingFee(**fee),
         lapsed_code=row.get("lapsed_code", ""),
         deposit=to_deposit(row.get("deposit")),
+        credit=_CREDIT.validate_python(row["credit"]) if "credit" in row else None,
         carried=row.get("carried", 0),
         exchange_of=row.get("exchange_of", ""),
     )

@@ -34,6 +34,7 @@ from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.events.order_events import OrderPrepared
 from commerce_agent.domain.services.imports.cells import BadCell, read_money
+from commerce_agent.domain.services.orders.approvals import suggested_limit
 from commerce_agent.domain.services.orders.progress import OrderFacts
 from commerce_agent.domain.value_objects.customers.phone import phone_search_digits
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -59,7 +60,7 @@ from commerce_agent.infrastructure.persistence.orders.tables import HAS_RECIPIEN
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import UNSETTLED, payments
 from commerce_agent.infrastructure.persistence.shipments import shipments
-from commerce_agent.infrastructure.persistence.tables import conversations, customers
+from commerce_agent.infrastructure.persistence.tables import conversations, customers, variants
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.tables import domain_events, tenants
 from shared.persistence.unit_of_work import Transaction
@@ -230,6 +231,7 @@ class SqlOrderQueries(SqlQueries):
         return Page(tuple(found), page.next_cursor)
 
 
+_SAMPLE_SIZE = 200
 _MINOR_EVENTS = ("order.started", "order.line_set", "order.repriced", "order.hold_extended")
 _LATEST_CONVERSATION = (
     select(conversations.c.id)
@@ -296,6 +298,21 @@ class SqlOrderOverviews(SqlQueries):
             where = await order_conditions(tx.connection, tenant_id, replace(which, tab=None))
             query = select(*(_count(tenant_id, _TABS[each], *where) for each in tabs))
             return dict(zip(tabs, (await tx.connection.execute(query)).one(), strict=True))
+
+    async def suggested_approval_limit(self, tenant_id: TenantId) -> int | None:
+        latest_totals = (
+            select(orders.c.total)
+            .where(orders.c.tenant_id == tenant_id, orders.c.confirmed_at.is_not(None))
+            .where(~orders.c.is_test, orders.c.total > 0)
+            .order_by(orders.c.confirmed_at.desc())
+        )
+        on_offer = select(variants.c.price).where(
+            variants.c.tenant_id == tenant_id, variants.c.price > 0
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            totals = await tx.connection.scalars(latest_totals.limit(_SAMPLE_SIZE))
+            prices = await tx.connection.scalars(on_offer.limit(_SAMPLE_SIZE))
+        return suggested_limit(totals.all(), prices.all())
 
     async def uses_preparing(self, tenant_id: TenantId) -> bool:
         recent = _latest(tenant_id).limit(_RECENT_ORDERS).subquery()

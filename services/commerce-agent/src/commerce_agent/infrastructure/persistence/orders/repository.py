@@ -80,8 +80,9 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
     orders,
 )
 from commerce_agent.infrastructure.persistence.payments.tables import payments
+from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.events import DomainEvent
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import ChannelId, TenantId
 from shared.kernel.money import Money
 from shared.persistence.mapping import from_row, to_row
 
@@ -135,6 +136,16 @@ class SqlOrderRepository(TenantStore):
     async def is_replaced(self, order: Order) -> bool:
         query = select_replacement(order).with_only_columns(orders.c.id)
         return await self._connection.scalar(query) is not None
+
+    async def channels_with_staff_message(
+        self, order: Order, *, since: datetime
+    ) -> list[ChannelId]:
+        query = select(conversations.c.channel_id).where(
+            conversations.c.tenant_id == self._tenant_id,
+            conversations.c.customer_id == order.customer_id,
+            conversations.c.staff_wrote_at > since,
+        )
+        return list(await self._connection.scalars(query))
 
     async def is_ordered_again(self, order: Order) -> bool:
         has_same_product = exists().where(

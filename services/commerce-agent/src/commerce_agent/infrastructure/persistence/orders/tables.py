@@ -28,6 +28,8 @@ IS_STALE = (
 IS_UNPAID = "outstanding > 0"
 HAS_RECIPIENT = "(delivery ->> 'recipient_name') <> '' or (delivery ->> 'recipient_phone') <> ''"
 HAS_WAITING_DEAL = "status = 'draft' and (deal ->> 'status') = 'waiting'"
+AWAITS_APPROVAL = "status = 'draft' and approval_requested_at is not null"
+HAS_PAYMENT_QUESTION = "status = 'confirmed' and payment_question_at is not null"
 HAS_WAITING_REQUEST = (
     "requested is not null and coalesce(requested ->> 'status', 'waiting') = 'waiting'"
 )
@@ -90,6 +92,10 @@ orders = Table(
     Column("requested", JSONB(none_as_null=True)),
     Column("deal", JSONB(none_as_null=True)),
     timestamp_column("recap_due_since"),
+    timestamp_column("approval_requested_at"),
+    Column("needs_prepayment", Boolean, nullable=False, server_default="false"),
+    timestamp_column("payment_question_at"),
+    timestamp_column("payment_known_at"),
     Column("earlier_bills", JSONB, nullable=False, server_default=text("'[]'")),
     Column("is_quiet_change", Boolean, nullable=False, server_default="false"),
     Column("is_recorded", Boolean, nullable=False, server_default="false"),
@@ -186,6 +192,8 @@ orders = Table(
     ),
     Index("ix_orders_with_recipient", "tenant_id", postgresql_where=text(HAS_RECIPIENT)),
     Index("ix_orders_waiting_deals", "tenant_id", postgresql_where=text(HAS_WAITING_DEAL)),
+    Index("ix_orders_approvals", "tenant_id", postgresql_where=text(AWAITS_APPROVAL)),
+    Index("ix_orders_payment_questions", "tenant_id", postgresql_where=text(HAS_PAYMENT_QUESTION)),
     Index("ix_orders_waiting_requests", "tenant_id", postgresql_where=text(HAS_WAITING_REQUEST)),
     Index("ix_orders_stale", "tenant_id", "id", postgresql_where=text(IS_STALE)),
     Index("ix_orders_holds", "expires_at", postgresql_where=text("status = 'confirmed'")),

@@ -37,6 +37,7 @@ def has_agreed_order(chat: str) -> str:
     return f"""({HAS_AGREED_SQL} AND agreed_at >= coalesce(attended_at, agreed_at) AND (
         SELECT count(*) > 0 FROM orders basket
         WHERE basket.tenant_id = :tenant AND basket.customer_id = {chat}.customer_id
+          AND basket.approval_requested_at IS NULL AND NOT basket.needs_prepayment
           AND basket.status = 'draft' AND basket.created_at <= {chat}.agreed_at))"""
 
 

@@ -14,6 +14,7 @@ from sqlalchemy import (
     DateTime,
     Grouping,
     Select,
+    Text,
     case,
     cast,
     exists,
@@ -65,6 +66,8 @@ from commerce_agent.infrastructure.persistence.orders.conditions import SENT
 from commerce_agent.infrastructure.persistence.orders.packing import waiting_orders
 from commerce_agent.infrastructure.persistence.orders.receivables import IS_OWED, is_overdue
 from commerce_agent.infrastructure.persistence.orders.tables import (
+    AWAITS_APPROVAL,
+    HAS_PAYMENT_QUESTION,
     HAS_WAITING_DEAL,
     HAS_WAITING_REQUEST,
     orders,
@@ -74,6 +77,7 @@ from commerce_agent.infrastructure.persistence.payments.tables import (
     payments,
     unmatched_proofs,
 )
+from commerce_agent.infrastructure.persistence.proposals.tables import IS_OPEN, proposals
 from commerce_agent.infrastructure.persistence.returns.tables import WAITS_FOR_STAFF, returns
 from commerce_agent.infrastructure.persistence.tables import conversations
 from commerce_agent.infrastructure.persistence.tickets.tables import ticket_events, tickets
@@ -228,6 +232,23 @@ AGREED_ORDERS: Final = WorkKind(
     needs_chats=True,
 )
 
+APPROVALS: Final = WorkKind(
+    name="approvals",
+    items=items_of(
+        orders,
+        _sql(AWAITS_APPROVAL),
+        opened_at=orders.c.approval_requested_at,
+        is_test=orders.c.is_test,
+        alerts=Alerts.OPENED_AND_OVERDUE,
+    ),
+    english=Wording("Large orders to approve", "They said yes, and would pay nothing in advance."),
+    indonesian=Wording("Pesanan besar perlu disetujui", "Pelanggan memesan tanpa bayar di muka."),
+    icon="check",
+    item_url="/console/orders/{id}",
+    working_time=lambda _: timedelta(minutes=15),
+    right=Right.MANAGE_ORDERS,
+)
+
 _PROOFS: Final = union_all(
     items_of(
         orders,
@@ -291,6 +312,44 @@ TRANSFERS: Final = WorkKind(
     working_time=first_reply(TicketPriority.HIGH),
     alert=AlertKind.PAYMENT_PROOF,
     needs_bank=True,
+    keeps_customer_waiting=False,
+)
+
+_IS_PAYMENT_OTHER_WORK: Final = or_(
+    orders.c.proof_at.is_not(None),
+    exists().where(
+        unmatched_proofs.c.tenant_id == TENANT,
+        unmatched_proofs.c.customer_id == orders.c.customer_id,
+        unmatched_proofs.c.dismissed_at.is_(None),
+    ),
+    exists().where(
+        proposals.c.tenant_id == TENANT,
+        IS_OPEN,
+        proposals.c.content["order_id"].astext == cast(orders.c.id, Text),
+    ),
+    TRANSFERS.items.where(is_suggested_order()).correlate(orders).exists(),
+    IS_OWED & is_overdue(TENANT),
+)
+PAYMENT_QUESTIONS: Final = WorkKind(
+    name="payment_questions",
+    items=items_of(
+        orders,
+        _sql(HAS_PAYMENT_QUESTION),
+        orders.c.expires_at.is_not(None) | orders.c.is_on_credit,
+        _IS_PAYMENT_OTHER_WORK.is_not(True),
+        opened_at=orders.c.payment_question_at,
+        is_test=orders.c.is_test,
+        alerts=Alerts.OPENED_AND_OVERDUE,
+    ),
+    english=Wording("Were these orders paid?", "Reminders wait for your answer, for up to a day."),
+    indonesian=Wording(
+        "Pesanan ini sudah dibayar?", "Pengingat menunggu jawaban Anda, paling lama sehari."
+    ),
+    icon="follow-ups",
+    item_url="/console/orders/payment-questions",
+    list_url="/console/orders/payment-questions",
+    alert=AlertKind.PAYMENT_PROOF,
+    right=Right.TAKE_CASH,
     keeps_customer_waiting=False,
 )
 
@@ -604,7 +663,8 @@ CASH: Final = WorkKind(
 )
 
 KINDS: Final = (
-    *(MODEL_FAILURES, CHATS, ANSWERS, DEALS, AGREED_ORDERS, PROOFS, TRANSFERS, REQUESTS),
+    *(MODEL_FAILURES, CHATS, ANSWERS, DEALS, APPROVALS, AGREED_ORDERS),
+    *(PROOFS, TRANSFERS, PAYMENT_QUESTIONS, REQUESTS),
     *(FAILED_BOOKINGS, PARCELS, PICK_UPS, RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS, TICKETS),
     *(LATER_ORDERS, CASH),
 )

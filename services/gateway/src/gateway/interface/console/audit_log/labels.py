@@ -211,6 +211,7 @@ FIELDS: Final = {
     "deposits": N_("Deposit"),
     "deposit_options": N_("Deposit"),
     "made_to_order_only": N_("Made-to-order products only"),
+    "approval_above": N_("Ask me first above"),
     "round_to": N_("Round to"),
     "has_due_days": N_("The shop sets the days to pay the rest"),
     "percent": N_("Percentage"),

@@ -2,11 +2,13 @@
 
 from gateway.interface.console.orders import (
     actions,
+    approvals,
     collection,
     corrections,
     deposits,
     new_order,
     pages,
+    payment_questions,
     payments,
     receipts,
     recording,
@@ -19,6 +21,8 @@ routers = (
     actions.fulfilment_router,
     corrections.router,
     deposits.router,
+    approvals.router,
+    payment_questions.router,
     recording.router,
     receipts.router,
     payments.router,

@@ -9,6 +9,7 @@ from commerce_agent.domain.entities.voucher import VoucherNotFound, VoucherRefus
 from commerce_agent.domain.services.staff_adjustments import DiscountTooLarge
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.tenants.role import Right
+from gateway.crm.credit import credit_check
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done, errors_on
@@ -59,7 +60,13 @@ async def approve_deal(
 ) -> Response:
     view.caller.require_right(Right.DISCOUNT)
     actor = view.caller.name
-    await deals.approve(view.tenant_id, order_id, actor=actor, expected_version=version)
+    await deals.approve(
+        view.tenant_id,
+        order_id,
+        actor=actor,
+        expected_version=version,
+        check=credit_check(view.caller),
+    )
     return done(_("Deal approved."))
 
 

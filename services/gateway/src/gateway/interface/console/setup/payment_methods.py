@@ -72,6 +72,7 @@ class MethodsForm(FormModel):
     due_days: int | None = Field(default=None, ge=1, le=MAX_DUE_DAYS)
     deposit_scope: Literal["made_to_order", "all"] | None = None
     rounds_deposit: bool = False
+    approval_above: str = Field(default="", max_length=limits.AMOUNT)
 
 
 @router.get("")
@@ -81,11 +82,13 @@ async def methods_page(view: CurrentView) -> Response:
     provider = next((each for each in accounts if each.is_default), None)
     if provider and provider.provider is PaymentProvider.SANDBOX and not view.is_demo:
         provider = None
+    limit = settings.deposits.approval_above
     return await view.page(
         "console/setup/payment_methods.html",
         settings=settings,
         deposit=deposit_input(settings.deposits.rule, view.shop.currency),
         deposit_scope=await _deposit_scope(view, settings.deposits),
+        suggested_limit=await view.order_overviews.suggested_approval_limit(view.tenant_id),
         provider=provider,
         provider_accounts=[each for each in accounts if each.provider in _PROVIDERS],
         webhook_of=view.addresses.payment_webhook,
@@ -95,6 +98,7 @@ async def methods_page(view: CurrentView) -> Response:
         switched_on=() if settings.is_link_only and provider is None else settings.methods,
         accounts=[*settings.bank_accounts, None][:MAX_BANK_ACCOUNTS],
         minutes={method: hold // _MINUTE for method, hold in settings.holds.items()},
+        approval_above=None if limit is None else Money(limit, view.shop.currency),
         hold_options=_hold_options,
         amount=lambda value: Money(value, view.shop.currency) if value else None,
     )
@@ -177,6 +181,12 @@ async def _deposit_scope(view: View, terms: DepositSettings) -> str:
 def _deposit_terms(form: MethodsForm, terms: DepositSettings, currency: str) -> DepositSettings:
     """Return the form's terms, and the saved ones for a section that it does not have."""
     rule = parse_deposit("deposit", form.deposit, currency)
+    if form.approval_above:
+        limit = parse_money("approval_above", form.approval_above, currency)
+        with errors_on("approval_above", BadDeposit):
+            terms = replace(terms, approval_above=limit.amount)
+    elif form.deposit_scope is not None:
+        terms = replace(terms, approval_above=None)
     if form.deposit_scope is not None:
         terms = replace(
             terms,

@@ -9,6 +9,7 @@ from commerce_agent.application.services.orders.adjustments import OrderAdjustme
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import OrderId
+from gateway.crm.credit import credit_check
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.controllers.crm.orders.responses import OrderRoute
@@ -127,10 +128,12 @@ async def approve_order_deal(
     The customer gets the recap once the AI has the chat. Returns 409 `no_deal_waiting`, 422
     `discount_too_large`, and 403 `right_missing` to an agent who may not give discounts.
 
-    While a deal waits, `show` returns 409 `deal_waiting`.
+    While a deal waits, `show` returns 409 `deal_waiting`. A `pay_on` needs `payments:record`.
     """
     caller.require_right(Right.DISCOUNT)
-    return await deals.approve(tenant, order_id, actor=caller.name, expected_version=expected)
+    return await deals.approve(
+        tenant, order_id, actor=caller.name, expected_version=expected, check=credit_check(caller)
+    )
 
 
 @router.post("/deal/decline", response_model=OrderResponse, responses=errors(409, 412))

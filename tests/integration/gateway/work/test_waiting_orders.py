@@ -1,0 +1,120 @@
+"""Deciding a large order, and answering whether an order was paid, in the console and over REST."""
+
+import json
+from datetime import timedelta
+
+import pytest
+from playwright.async_api import expect
+
+from tests.support.browser import accessibility_violations, open_browser
+from tests.support.console import PHONE
+from tests.support.gateway.console import agent as agent
+from tests.support.gateway.console import console_member, text_of
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.served import served
+from tests.support.gateway.work import lines_of
+
+QUESTION = "Were these orders paid?"
+SETTINGS = "/console/settings/payment-methods"
+
+
+async def home(http, member):
+    return lines_of(await text_of(http, "/console/home", member))
+
+
+async def test_the_limit_is_suggested_saved_and_does_not_hold_staff(http, work, owner):
+    assert "we suggest" in await text_of(http, SETTINGS, owner)
+    form = {"methods": "cash", "deposit_scope": "all"}
+
+    await http.post(f"{SETTINGS}/upload", data=form | {"approval_above": "1000"}, headers=owner)
+
+    assert (await work.must("PUT", "/deposit-settings", {}))["approval_above"] == 1000
+    assert (await work.placed(method="cash"))["status"] == "confirmed"
+    await http.post(f"{SETTINGS}/upload", data=form, headers=owner)
+    assert (await work.must("GET", "/deposit-settings"))["approval_above"] is None
+
+
+@pytest.mark.parametrize(("action", "status"), [("approve", "confirmed"), ("decline", "draft")])
+async def test_an_approval_is_one_item_until_it_is_decided(http, work, owner, action, status):
+    order, chat = await work.approval()
+    then = order.created_at - timedelta(minutes=11)
+    await work.db.execute("UPDATE orders SET created_at = $2 WHERE id = $1", order.id, then)
+    await work.db.execute("UPDATE conversations SET agreed_at = $2 WHERE id = $1", chat.id, then)
+    assert await home(http, owner) == {"Large orders to approve": 1}
+    assert "Accept the order" in await text_of(http, f"/console/inbox/{chat.id}", owner)
+    assert (await work.must("GET", f"/orders/{order.id}"))["awaits_approval"]
+    stale = await http.post(
+        f"/console/orders/{order.id}/{action}", data={"version": 1}, headers=owner
+    )
+    assert stale.status_code in (409, 412)
+
+    decided = await work.must("POST", f"/orders/{order.id}/{action}")
+
+    assert (decided["status"], decided["awaits_approval"]) == (status, False)
+    assert set(await home(http, owner)) <= {"Orders for pick-up"}
+
+
+async def test_a_proof_a_transfer_or_a_proposal_stands_for_the_question(http, work, owner):
+    await work.proof(await work.payment_question())
+    await work.payment_question((await work.transfer())[0])
+    order = await work.payment_question()
+    chat = await work.chat(order)
+    assert (await home(http, owner))[QUESTION] == 1
+
+    await work.db.execute(
+        "INSERT INTO proposals (tenant_id, id, conversation_id, kind, status, content, quoted_ids)"
+        " VALUES ($1, $2, $2, 'payment', 'open', $3, '{}')",
+        *(work.shop.id, chat.id, json.dumps({"order_id": order["id"]})),
+    )
+
+    assert QUESTION not in await home(http, owner)
+
+
+async def test_only_a_members_reply_counts_as_written_by_staff(http, work, shop):
+    chat = await work.chat()
+    member, _ = await console_member(work.db, shop)
+    has_written = "SELECT staff_wrote_at IS NOT NULL FROM conversations WHERE id = $1"
+
+    await work.people.send_as_staff(shop.id, chat.id, "Resi menyusul", actor="ERP")
+    assert not await work.db.fetchval(has_written, chat.id)
+    await work.people.send_as_staff(shop.id, chat.id, "Lunas", actor="Ani", member_id=member)
+    assert await work.db.fetchval(has_written, chat.id)
+
+
+async def test_paid_is_recorded_once_and_only_with_the_right(http, work, owner, agent):
+    order = await work.must("GET", f"/orders/{(await work.payment_question())['id']}")
+    url = f"/console/orders/{order['id']}/payment-question/paid"
+    form = {"method": "cash", "version": order["version"]}
+
+    taps = [await http.post(url, data=form, headers=who) for who in (agent, owner, owner)]
+
+    assert [tap.is_success for tap in taps] == [False, True, False]
+    assert (await work.must("GET", f"/orders/{order['id']}"))["status"] == "paid"
+
+
+@pytest.mark.browser
+async def test_a_phone_answers_each_in_two_taps(work, owner, gateway_db):
+    await work.approval()
+    paid = await work.payment_question()
+    await work.payment_question()
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(
+            viewport=PHONE, locale="id", base_url=url, service_workers="block"
+        )
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        await page.goto("/console/home")
+        await page.get_by_role("link", name="Pesanan besar").click()
+        await page.get_by_role("button", name="Terima pesanan").click()
+        await expect(page.locator("#approval")).to_have_count(0)
+
+        await page.goto("/console/home")
+        await page.get_by_role("link", name="sudah dibayar?").click()
+        assert await accessibility_violations(page) == []
+        await page.get_by_role("button", name="Sudah, ke").first.click()
+        await expect(page.locator("[id^=question-]")).to_have_count(1)
+        await page.get_by_role("button", name="Belum").click()
+        await expect(page.locator("[id^=question-]")).to_have_count(0)
+        await context.close()
+    assert (await work.must("GET", f"/orders/{paid['id']}"))["status"] == "paid"
