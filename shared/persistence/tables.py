@@ -125,6 +125,8 @@ channels = Table(
     Column("needs_pairing", Boolean, nullable=False, server_default=text("false")),
     Column("restarts", Integer, nullable=False, server_default="0"),
     timestamp_column("restarted_at"),
+    timestamp_column("first_linked_at"),
+    Column("mode_offer_dismissed", Boolean, nullable=False, server_default=text("false")),
     Column("ai_mode", Text),
     Column("allows_demo_model", Boolean, nullable=False, server_default=text("false")),
     Column("awaits_private_contacts", Boolean, nullable=False, server_default=text("false")),

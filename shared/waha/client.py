@@ -30,6 +30,7 @@ from shared.waha.errors import (
 from shared.waha.identity import native_of
 
 _PAGE_SIZE = 100
+_DIRECTORY_PAGE_SIZE = 1000
 _MAX_PAGES = 20
 _MAX_RESPONSE_BYTES = 16 * 1024 * 1024
 _MAX_FILE_BYTES = 32 * 1024 * 1024
@@ -81,6 +82,14 @@ class ServerVersion:
         """True for a free edition that lacks features. The paid one always had them."""
         numbers = tuple(int(part) for part in re.findall(r"[0-9]{1,9}", self.version))
         return self.tier == "CORE" and () < numbers < FIRST_COMPLETE_VERSION
+
+
+@dataclass(frozen=True, slots=True)
+class ContactNames:
+    saved: str | None
+    """The name in the phone's address book."""
+    own: str | None
+    """The name that the contact gave themselves."""
 
 
 class _EngineError(WahaUnavailable):
@@ -196,6 +205,35 @@ class WahaClient:
         found = normalise(dig(response, "pn"))
         return found if found and phone_of(found) else None
 
+    async def lid_of_phone(self, address: str) -> ChatAddress | None:
+        """Resolve a ``…@c.us`` address to its ``…@lid``, if WAHA knows it."""
+        response = await self._find(f"/api/{self._session}/lids/pn/{quote(address, safe='')}")
+        return normalise(dig(response, "lid"))
+
+    async def phones_by_lid(self) -> dict[str, str]:
+        """Map every ``…@lid`` whose number WAHA knows to its ``…@c.us`` address."""
+        entries = await self._list_all(f"/api/{self._session}/lids", {})
+        pairs = ((normalise(each.get("lid")), normalise(each.get("pn"))) for each in entries)
+        return {lid: phone for lid, phone in pairs if lid and phone}
+
+    async def contact_names(self) -> dict[str, ContactNames]:
+        """Get the names of all contacts, by address."""
+        query = {"session": self.session, "sortBy": "id", "sortOrder": "asc"}
+        return {
+            address: ContactNames(name(each.get("name")), name(each.get("pushname")))
+            for each in await self._list_all("/api/contacts/all", query)
+            if (address := _address(each))
+        }
+
+    async def chat_titles(self) -> dict[str, str | None]:
+        """Get the titles of all one-to-one chats by address, latest first."""
+        query = {"sortBy": "conversationTimestamp", "sortOrder": "desc"}
+        return {
+            address: name(each.get("name"))
+            for each in await self._list_all(f"/api/{self._session}/chats", query)
+            if (address := _address(each)) and is_chat(address)
+        }
+
     async def chats(self, since: datetime) -> list[ChatAddress]:
         """List the one-to-one chats with activity since the given time, latest first."""
         # Not chats/overview, which fetches each chat's profile picture from WhatsApp.
@@ -206,7 +244,7 @@ class WahaClient:
                 f"/api/{self._session}/chats", query | {"offset": page * _PAGE_SIZE}
             )
             for chat in response:
-                address = normalise(dig(chat, "id", "_serialized") or chat.get("id"))
+                address = _address(chat)
                 at = _last_activity(chat)
                 if address and is_chat(address) and (at is None or at >= since):
                     found.append(address)
@@ -215,7 +253,7 @@ class WahaClient:
         return list(dict.fromkeys(found))
 
     async def history(
-        self, chat: str, since: datetime, *, own_only: bool = False
+        self, chat: str, since: datetime, *, own_only: bool = False, until: datetime | None = None
     ) -> list[dict[str, Any]]:
         """List a chat's messages since the given time, oldest first, without their files.
 
@@ -228,6 +266,8 @@ class WahaClient:
             "sortOrder": "desc",
             "filter.timestamp.gte": int(since.timestamp()),
         }
+        if until is not None:
+            query["filter.timestamp.lte"] = int(until.timestamp())
         if own_only:
             query["filter.fromMe"] = "true"
         messages_by_id: dict[str | None, dict[str, Any]] = {}
@@ -283,6 +323,16 @@ class WahaClient:
             if error.data.get("status") == 404:
                 return None
             raise
+
+    async def _list_all(self, path: str, query: Mapping[str, Any]) -> list[dict[str, Any]]:
+        entries: list[dict[str, Any]] = []
+        for page in range(_MAX_PAGES):
+            paging = {"limit": _DIRECTORY_PAGE_SIZE, "offset": page * _DIRECTORY_PAGE_SIZE}
+            response = await self._list(path, {**query, **paging})
+            if not response:  # merging a person's two chats can shorten any page
+                break
+            entries += response
+        return entries
 
     async def _list(self, path: str, query: Mapping[str, Any]) -> list[dict[str, Any]]:
         response = await self._json("GET", path, query)
@@ -375,6 +425,10 @@ async def read_at_most(answer: httpx2.Response, limit: int) -> bytes:
                 Detail("WAHA's response is larger than %(limit)s bytes", limit=limit), status=413
             )
     return bytes(body)
+
+
+def _address(entry: dict[str, Any]) -> ChatAddress | None:
+    return normalise(dig(entry, "id", "_serialized") or entry.get("id"))
 
 
 def _last_activity(chat: dict[str, Any]) -> datetime | None:

@@ -828,7 +828,8 @@ async def test_blindresend_an_unclear_reply_is_called_once(platform: SteppedPlat
     for jump in (0, CALL_OVER, 3 * CALL_OVER, 9 * CALL_OVER):
         await platform.db.jump(jump)
         await platform.send_all()
-        platform.waha.history.clear()
+        for session in platform.waha.sessions.values():
+            session.history.clear()
 
     assert platform.waha.paths("sendText") == ["sendText"]
     assert (await platform.bubble())["state"] == "failed"

@@ -14,7 +14,7 @@ import json
 import time
 from collections import defaultdict, deque
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from types import TracebackType
 from typing import Any, Self
 from urllib.parse import parse_qs, unquote, urlsplit
@@ -43,6 +43,7 @@ PASSKEY_CHALLENGE = {
     "allowCredentials": [{"id": "a2V5", "type": "public-key"}],
     "userVerification": "required",
 }
+_History = defaultdict[str, list[Json]]
 _PNG = b"\x89PNG\r\n\x1a\n" + b"\x00" * 16
 
 
@@ -156,6 +157,24 @@ class FakeSession:
     """False if GOWS has lost its socket unnoticed: the status stays, and sends answer 500."""
     after_restart: str = "WORKING"
     """``STARTING`` for a session that a restart does not help."""
+    history: defaultdict[str, list[Json]] = field(default_factory=lambda: defaultdict(list))
+    """Its own messages by chat. It also sees those of `FakeWaha.remember`."""
+    contacts: dict[str, Json] = field(default_factory=dict)
+    """``name``, which is the saved one, and ``pushname`` by address."""
+    arriving: list[tuple[float, Json]] = field(default_factory=list)
+
+    def link(self, *batches: list[Json], every: float = 1.0) -> None:
+        """Link the phone. Its old messages follow in batches, with no event and no end signal."""
+        self.status = "WORKING"
+        self.linked = True
+        for number, batch in enumerate(batches, start=1):
+            due = time.monotonic() + number * every
+            self.arriving += [(due, payload) for payload in batch]
+
+    def receive_history(self) -> None:
+        while self.arriving and self.arriving[0][0] <= time.monotonic():
+            _, payload = self.arriving.pop(0)
+            self.history[payload["id"].split("_")[1]].append(payload)
 
 
 @dataclass(kw_only=True)
@@ -294,7 +313,7 @@ class FakeWaha:
         )
 
     def remember(self, chat: str, *payloads: Json) -> None:
-        """Put messages into a chat's history, as if they had come while nobody listened."""
+        """Put messages into a chat's history on every session, as if nobody had listened."""
         self.history[chat].extend(payloads)
 
     # -- the wire -------------------------------------------------------------------------------
@@ -400,11 +419,22 @@ class FakeWaha:
                 return self._new_id(session)
             case _, [session, "auth", *step]:
                 return self._auth(call, session, "/".join(step))
+        return self._read_store(call, steps)
+
+    def _read_store(self, call: WahaCall, steps: list[str]) -> _Answer:
+        match call.method, steps:
             case "GET", [_, "lids", lid]:
                 lid = lid if "@" in lid else f"{lid}@lid"
                 return _json(200, {"lid": lid, "pn": self.lids.get(lid)})
-            case "GET", [_, "chats", *rest]:
-                return self._chats(call, rest)
+            case "GET", [_, "lids", "pn", phone]:
+                lids = {pn: lid for lid, pn in self.lids.items()}
+                return _json(200, {"lid": lids.get(phone), "pn": phone})
+            case "GET", [_, "lids"]:
+                return _json(200, _page([{"lid": k, "pn": v} for k, v in self.lids.items()], call))
+            case "GET", ["contacts", "all"]:
+                return self._contacts(call)
+            case "GET", [session, "chats", *rest]:
+                return self._chats(call, self._history_of(session), rest)
         return _json(404, {"message": f"Cannot {call.method} {call.path}", "statusCode": 404})
 
     def _old_refusal(self, steps: list[str]) -> str | None:
@@ -449,7 +479,7 @@ class FakeWaha:
             json=call.json,
         )
         self.sent[sent.chat].append(sent)
-        self.history[sent.chat].append(self._own(sent).json["payload"])
+        self.sessions[sent.session].history[sent.chat].append(self._own(sent).json["payload"])
         if self._echo is not None and self._echo.before_answer:
             await self._report(self._echo, sent)
         elif self._echo is not None:
@@ -575,19 +605,34 @@ class FakeWaha:
                 return _Answer(201, b"")
         return _json(422, {"error": "not now", "session": name, "status": session.status})
 
-    def _chats(self, call: WahaCall, rest: list[str]) -> _Answer:
+    def _history_of(self, name: str) -> _History:
+        session = self.sessions[name]
+        session.receive_history()
+        history: _History = defaultdict(list)
+        for chat, payloads in (*self.history.items(), *session.history.items()):
+            history[chat] += payloads
+        return history
+
+    def _contacts(self, call: WahaCall) -> _Answer:
+        if self.history_status != 200:
+            return _json(self.history_status, {"message": "Enable the store", "statusCode": 400})
+        contacts = self.sessions[call.query["session"]].contacts
+        rows = [{"id": key, "name": "", "pushname": ""} | contacts[key] for key in sorted(contacts)]
+        return _json(200, _page(rows, call))
+
+    def _chats(self, call: WahaCall, history: _History, rest: list[str]) -> _Answer:
         if self.history_status != 200:
             return _json(self.history_status, {"message": "Enable the store", "statusCode": 400})
         match rest:
             case []:
                 if call.query.get("sortBy", "id") not in ("conversationTimestamp", "id", "name"):
                     return _json(400, _error(call, 400))
-                return _json(200, self._chat_list(call))
+                return _json(200, self._chat_list(call, history))
             case [chat, "messages"]:
-                return _json(200, self._messages(chat, call))
+                return _json(200, self._messages(history[chat], call))
             case [chat, "messages", full_id]:
                 native = full_id.split("_")[-1]
-                for payload in self.history[chat]:
+                for payload in history[chat]:
                     if payload["id"].endswith(f"_{native}"):
                         return _json(200, payload)
                 if self.engine == "GOWS":
@@ -595,10 +640,10 @@ class FakeWaha:
                     return _json(500, _error(call, 500, cause))
         return _json(404, {"message": "Message not found", "statusCode": 404})
 
-    def _chat_list(self, call: WahaCall) -> list[Json]:
+    def _chat_list(self, call: WahaCall, history: _History) -> list[Json]:
         latest = {
             chat: max(float(message["timestamp"]) for message in messages)
-            for chat, messages in self.history.items()
+            for chat, messages in history.items()
             if messages
         }
         by_time = call.query.get("sortBy") == "conversationTimestamp"
@@ -616,13 +661,14 @@ class FakeWaha:
         jid = chat.replace("@c.us", "@s.whatsapp.net") if self.engine == "NOWEB" else chat
         return {"id": jid, "name": None, "conversationTimestamp": at}
 
-    def _messages(self, chat: str, call: WahaCall) -> list[Json]:
+    def _messages(self, payloads: list[Json], call: WahaCall) -> list[Json]:
         since = float(call.query.get("filter.timestamp.gte", 0))
+        until = float(call.query.get("filter.timestamp.lte", "inf"))
         own = call.query.get("filter.fromMe")
         found = [
             payload
-            for payload in self.history[chat]
-            if float(payload["timestamp"]) >= since
+            for payload in payloads
+            if since <= float(payload["timestamp"]) <= until
             and (own is None or str(payload["fromMe"]).lower() == own)
         ]
         newest_first = call.query.get("sortOrder", "desc") == "desc"

@@ -52,6 +52,7 @@ from commerce_agent.application.services.delivery import DeliveryService, Delive
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
+from commerce_agent.application.services.inbound.earlier_messages import EarlierMessageLoader
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
 from commerce_agent.application.services.inbound.image_matches import ImageMatching
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
@@ -82,6 +83,7 @@ from commerce_agent.application.services.turns.turn_service import TurnService
 from commerce_agent.application.services.webhooks import CallbackService, CallLimiter
 from commerce_agent.application.services.whatsapp_templates import WhatsAppTemplateService
 from commerce_agent.application.tasks import (
+    EARLIER_TASK,
     FEED_LINES_TASK,
     FEED_POLL_TASK,
     INDEX_IMAGES_TASK,
@@ -325,6 +327,7 @@ def assemble(
     routes[MODEL_CHECK_TASK] = Route(handle=model_check.handle, is_background=True)
     routes |= _bank_feed_routes(settings, database, uow, keys, bank_lines)
     routes |= spare_routes(LostSaleReview(database, reasons), ai_tests, join)
+    routes[EARLIER_TASK] = Route(handle=EarlierMessageLoader(uow, servers, announcements).handle)
     routes |= _channel_routes(settings, uow, keys, servers)
     routes |= task_routes(
         messages=messages,

@@ -38,6 +38,7 @@ NOT_AUDITED = {
     "order_lines", "order_numbers", "stock_movements", "ledger_entries", "payment_events",
     "unmatched_proofs", "bank_lines", "bank_line_links", "bank_readings",
     "payment_proofs", "sandbox_payments", "reconciliations", "import_runs", "voucher_misses",
+    "erased_addresses",
     "sale_entries", "import_changes", "shipments", "message_charges", "stock_losses",
     "former_member_names",
     # the platform's bookkeeping

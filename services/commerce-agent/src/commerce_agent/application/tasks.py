@@ -128,6 +128,14 @@ def repair_task(channel_id: ChannelId, *, delay: timedelta = timedelta(0)) -> Ta
     return Task(queue=Queue.CRM_TASKS, kind=REPAIR_TASK, key=str(channel_id), delay=delay)
 
 
+EARLIER_TASK: Final = "conversation.earlier"
+
+
+def earlier_task(conversation_id: ConversationId) -> Task:
+    """Build the task that loads a chat's earlier messages. Its first turn waits for it."""
+    return Task(queue=Queue.CRM_TASKS, kind=EARLIER_TASK, key=str(conversation_id), priority=5)
+
+
 SESSION_CHECK_TASK: Final = "session.check"
 
 

@@ -22,6 +22,8 @@ from commerce_agent.application.ports.channels import (
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
+from shared.channels.addresses import phone_of
+from shared.channels.events import MessageEvent
 from shared.channels.json_fields import dig
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -33,6 +35,8 @@ from shared.waha.client import SessionState as WahaSessionState
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
 from shared.waha.errors import WahaRefused
+from shared.waha.identity import native_of
+from shared.waha.parsing import parse_message
 from shared.waha.session_config import config_with_engine_events
 
 _API_KEY_HEADER: Final = "X-Api-Key"
@@ -73,6 +77,26 @@ class WahaChannelServer:
             return await self._client.phone_of_lid(lid)
         except WahaRefused:
             return None  # this engine cannot resolve LIDs
+
+    async def other_address(self, address: str) -> str | None:
+        if phone_of(address) is None:
+            return await self.address_of_lid(address)
+        try:
+            return await self._client.lid_of_phone(address)
+        except WahaRefused:
+            return None
+
+    async def messages_between(
+        self, chat: str, since: datetime, until: datetime
+    ) -> Sequence[MessageEvent]:
+        try:
+            payloads = await self._client.history(chat, since, until=until)
+        except WahaRefused as error:
+            raise NoHistory from error
+        with_id = (each for each in payloads if native_of(each.get("id")))
+        events = (parse_message(each, session=self._client.session) for each in with_id)
+        messages = (each for each in events if isinstance(each, MessageEvent))
+        return [each for each in messages if each.text or each.content_type != "unknown"]
 
     async def chats_since(self, since: datetime) -> Sequence[str]:
         try:

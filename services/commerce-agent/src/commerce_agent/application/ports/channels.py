@@ -15,8 +15,9 @@ from commerce_agent.domain.entities.channels.template import WhatsAppTemplate
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.ids import OrderId
+from shared.channels.events import MessageEvent
 from shared.kernel.errors import Invalid, NotFound
-from shared.kernel.ids import ChannelId, TenantId
+from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
 
 class NoHistory(Invalid):
@@ -47,6 +48,16 @@ class ChannelServer(Protocol):
 
     async def address_of_lid(self, lid: str) -> str | None:
         """Resolve a hidden address to a phone address, or ``None`` if WhatsApp withholds it."""
+        ...
+
+    async def other_address(self, address: str) -> str | None:
+        """Return the hidden address of a phone address, or the reverse, if the server knows it."""
+        ...
+
+    async def messages_between(
+        self, chat: str, since: datetime, until: datetime
+    ) -> Sequence[MessageEvent]:
+        """List a chat's readable messages of that time, oldest first. Raises `NoHistory`."""
         ...
 
     async def chats_since(self, since: datetime) -> Sequence[str]:
@@ -183,6 +194,18 @@ class ChannelHistory(Protocol):
 
     async def unknown_ids(self, channel_id: ChannelId, native_ids: Sequence[str]) -> set[str]:
         """Return the WhatsApp ids that match no stored message and no send."""
+        ...
+
+    async def erased_at(self, addresses: Sequence[str]) -> datetime | None:
+        """Return when a customer with one of these addresses was last erased."""
+        ...
+
+    async def private_among(self, addresses: Sequence[str]) -> set[str]:
+        """Return those of the addresses that belong to private contacts. It locks nothing."""
+        ...
+
+    async def chats_without_earlier(self, channel_id: ChannelId) -> list[ConversationId]:
+        """List the chats that have messages, but whose earlier ones were never requested."""
         ...
 
     async def hidden_addresses(self, channel_id: ChannelId, *, limit: int) -> list[str]:

@@ -41,6 +41,7 @@ ASSISTED: Final = "the AI only assists"
 """The ``owner_reason`` of a conversation that returns to the AI when its mode allows that."""
 _TYPED_ON_PHONE: Final = "typed on the phone"
 HANDED_OVER: Final = "handed over: "
+_MAX_EARLIER_WAIT = timedelta(seconds=10)
 _OWNER_PRECEDENCE = {Owner.AI: 0, Owner.PAUSED: 1, Owner.PERSON: 2}
 
 
@@ -123,6 +124,9 @@ class Conversation(Aggregate):
     """Since when the customer waits for an answer that the AI said staff would give."""
     agreed_at: datetime | None = None
     """Since when an order that the customer has agreed to waits for one more answer of theirs."""
+    earlier_requested_at: datetime | None = None
+    """When its messages from before the number was linked were asked for."""
+    earlier_loaded: bool = False
     reviewed_at: datetime | None = None
     """The ``last_message_at`` at which it was last checked for a lost sale."""
     reading_due_at: datetime | None = None
@@ -223,6 +227,17 @@ class Conversation(Aggregate):
 
     def finish_reading(self) -> None:
         self.reading_due_at = None
+    def request_earlier(self, *, at: datetime) -> None:
+        self.earlier_requested_at = at
+
+    def mark_earlier_loaded(self) -> None:
+        self.earlier_loaded = True
+
+    def awaits_earlier(self, now: datetime) -> bool:
+        """Check whether the agent should wait for the chat's earlier messages."""
+        if self.earlier_requested_at is None or self.earlier_loaded:
+            return False
+        return now - self.earlier_requested_at < _MAX_EARLIER_WAIT
 
     def mark_reviewed(self) -> None:
         self.reviewed_at = self.last_message_at

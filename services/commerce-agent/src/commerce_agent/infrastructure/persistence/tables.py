@@ -154,6 +154,8 @@ conversations = Table(
     Column("attention", ARRAY(Text)),
     timestamp_column("attended_at"),
     timestamp_column("staff_wrote_at"),
+    timestamp_column("earlier_requested_at"),
+    Column("earlier_loaded", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("promised_at"),
     timestamp_column("agreed_at"),
     timestamp_column("reading_due_at"),

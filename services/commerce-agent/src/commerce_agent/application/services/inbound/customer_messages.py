@@ -17,6 +17,7 @@ from commerce_agent.application.services.conversations.readings import schedule_
 from commerce_agent.application.services.conversations.ticket_replies import reopen_resolved_tickets
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import correct_early_auto_replies
+from commerce_agent.application.services.inbound.earlier_messages import request_earlier_messages
 from commerce_agent.application.services.inbound.keywords import (
     Keywords,
     apply_keywords,
@@ -110,6 +111,7 @@ class CustomerMessageIngestor:
         conversation = await open_conversation(uow, channel, customer, addresses, locked=locked)
         # if the lock was taken only now, the time was read too early
         now = chat.now if locked else await uow.now()
+        await request_earlier_messages(uow, channel, customer, conversation)
         _note_language(customer, event.text or "", chat.shop_language)
         incoming = _Incoming(channel, arrival, event, conversation, customer, now)
         await self._store(uow, incoming, has_out_of_order_events=chat.has_early_events)

@@ -23,6 +23,7 @@ from commerce_agent.application.services.inbound.customer_messages import (
     effective_sent_at,
     open_conversation,
 )
+from commerce_agent.application.services.inbound.earlier_messages import request_earlier_messages
 from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
 )
@@ -71,6 +72,7 @@ class OutgoingMessageIngestor:
             conversation = await open_conversation(uow, channel, customer, addresses)
             echo = await self._echo_by_text(uow, conversation, event)
             if echo is None:
+                await request_earlier_messages(uow, channel, customer, conversation)
                 return await self._store(uow, channel, arrival, event, conversation)
         await self._record_echo(uow, channel, event, echo)
         return stored_result(echo.conversation_id, "echo")

@@ -168,6 +168,8 @@ class TurnContextLoader:
             uow, conversation, now=snapshot.now
         ):
             raise Postpone(_RECHECK_DELAY)
+        if conversation.awaits_earlier(snapshot.now):
+            raise Postpone(_RECHECK_DELAY)
         if _is_file_pending(snapshot):
             raise Postpone(_RECHECK_DELAY)
         if _is_transcript_pending(conversation, snapshot) and (

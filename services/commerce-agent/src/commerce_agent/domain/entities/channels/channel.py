@@ -34,6 +34,8 @@ _RECONNECT_TIME = timedelta(seconds=45)
 _FIRST_RESTART_DELAY = timedelta(minutes=2)
 _MAX_RESTART_DELAY = timedelta(minutes=30)
 _BACKOFF_RESET = timedelta(hours=1)
+_HISTORY_SYNC_TIME = timedelta(minutes=10)
+"""How long a newly linked phone may take to copy its chats. WhatsApp does not signal the end."""
 
 
 class ChannelNotFound(NotFound):
@@ -117,6 +119,10 @@ class Channel(Aggregate):
     restarts: int = 0
     """The restarts that followed each other closely, the last of them at ``restarted_at``."""
     restarted_at: datetime | None = None
+    first_linked_at: datetime | None = None
+    """When its first phone was linked. ``None`` also if a release before 0.6.0 linked it."""
+    mode_offer_dismissed: bool = False
+    """True if Home no longer asks for a mode."""
     ai_mode: AiMode | None = None
     """``None`` until the owner chooses. The AI then answers everyone."""
     allows_demo_model: bool = False
@@ -180,6 +186,21 @@ class Channel(Aggregate):
     def is_hosted(self) -> bool:
         """True if it runs on the platform's WAHA server, whose key the shop does not know."""
         return self.session.startswith(hosted_session_prefix(self.tenant_id))
+
+    @property
+    def awaits_first_link(self) -> bool:
+        """True if it needs a phone and has never had one."""
+        was_linked = self.first_linked_at or self.phone or self.state is ChannelState.WORKING
+        return self.capabilities.pairing and not was_linked
+
+    def may_history_grow(self, at: datetime) -> bool:
+        """Check whether the phone may still be copying its chats to the server."""
+        if self.first_linked_at is None:
+            return self.awaits_first_link
+        return at - self.first_linked_at < _HISTORY_SYNC_TIME
+
+    def dismiss_mode_offer(self) -> None:
+        self.mode_offer_dismissed = True
 
     def is_named(self, session: str) -> bool:
         """Check whether an event with this session, number id or account id is for this channel."""
@@ -383,6 +404,8 @@ class Channel(Aggregate):
     ) -> None:
         """Store the state that the provider reported and, if given, the number's ``phone``."""
         self.problem = problem
+        if self.awaits_first_link and (phone or state is ChannelState.WORKING):
+            self.first_linked_at = at
         if phone is not None:
             if self.phone not in (None, phone):
                 self.problem_until = None  # the restriction was that of the former number

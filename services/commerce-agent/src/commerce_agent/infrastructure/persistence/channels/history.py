@@ -9,9 +9,16 @@ from sqlalchemy import func, select, text, update
 
 from commerce_agent.application.ports.channels import GapRepair
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from shared.kernel.ids import ChannelId, TenantId
+from commerce_agent.infrastructure.persistence.customers.erased_addresses import last_erasure
+from commerce_agent.infrastructure.persistence.tables import (
+    conversations,
+    customer_aliases,
+    customers,
+)
+from shared.kernel.ids import ChannelId, ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.tables import channels
 from shared.persistence.unit_of_work import Transaction
@@ -73,6 +80,30 @@ class SqlChannelHistory(TenantStore):
             _LID_ONLY_ADDRESSES, {"tenant": self._tenant_id, "channel": channel_id, "limit": limit}
         )
         return list(rows.scalars())
+
+    async def erased_at(self, addresses: Sequence[str]) -> datetime | None:
+        return await last_erasure(self._connection, self._tenant_id, addresses)
+
+    async def private_among(self, addresses: Sequence[str]) -> set[str]:
+        query = (
+            select(customer_aliases.c.address)
+            .join(customers)
+            .where(
+                customer_aliases.c.tenant_id == self._tenant_id,
+                customer_aliases.c.address.in_(addresses),
+                customers.c.ai_mode == AiMode.PRIVATE.value,
+            )
+        )
+        return set(await self._connection.scalars(query))
+
+    async def chats_without_earlier(self, channel_id: ChannelId) -> list[ConversationId]:
+        query = (
+            select(conversations.c.id)
+            .filter_by(tenant_id=self._tenant_id, channel_id=channel_id, earlier_requested_at=None)
+            .where(conversations.c.last_message_at.is_not(None))
+            .order_by(conversations.c.id)
+        )
+        return list(await self._connection.scalars(query))
 
     async def _change(self, channel_id: ChannelId, **values: Any) -> None:
         await self._connection.execute(

@@ -8,6 +8,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
+from commerce_agent.infrastructure.persistence.customers.erased_addresses import record_erasure
 from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
 from commerce_agent.infrastructure.persistence.reports.totals import remove_facts
 from shared.alerts import WHATSAPP_ALERT_TASK
@@ -264,7 +265,9 @@ async def erase_customer_data(
     if (await connection.execute(_BUSY, params)).scalar_one():
         return None
     files = (await connection.execute(_FILES, params)).scalars().all()
-    params["numbers"] = (await connection.execute(_NUMBERS, params)).scalars().all()
+    numbers = (await connection.execute(_NUMBERS, params)).scalars().all()
+    params["numbers"] = numbers
+    await record_erasure(connection, tenant_id, numbers)
     for chat in conversations:
         await SqlKnowledgeRepository(connection, tenant_id).erase_quotes(chat)
     for statement in _ERASE_STATEMENTS:

@@ -6,6 +6,7 @@ all of a shop's rows, however wrong its statistics are.
 
 from typing import Final
 
+from commerce_agent.application.ports.conversations.message_store import EARLIER
 from commerce_agent.application.ports.reports import RESPONSE_LIMITS_SECONDS
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_UP_FIGURES
@@ -45,6 +46,7 @@ _ACTIVITY = f"""
                    '' AS key, 0::bigint AS value
             FROM messages WHERE tenant_id = :tenant AND conversation_id = c.id
               AND received_at >= c.since AND kind = 'message'
+              AND content -> '{EARLIER}' IS NULL
               AND content #>> '{{rating,comment}}' IS DISTINCT FROM ''  -- a bare rating is no chat
               AND {MET_SILENCE_SQL} IS NOT TRUE  -- nor is what asked nothing of the shop
             UNION ALL
