@@ -189,7 +189,8 @@ async def link_phone(page, waha):
     await page.locator(".pairing-code").wait_for()
     assert await page_problems(page) == []
     session.status = "WORKING"
-    await press(page, "Lanjutkan penyiapan", "link")
+    await press(page, "Pilih kontak pribadi", "link")
+    await press(page, "Lewati: AI boleh membaca semua chat")
     await steps_done(page, 8)
 
 

@@ -44,6 +44,7 @@ from commerce_agent.application.services.chatbot_orchestrator import (
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
+from commerce_agent.application.services.conversations.earlier_messages import EarlierMessageLoader
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.custom_tools import CustomToolCaller
@@ -52,7 +53,6 @@ from commerce_agent.application.services.delivery import DeliveryService, Delive
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
-from commerce_agent.application.services.inbound.earlier_messages import EarlierMessageLoader
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
 from commerce_agent.application.services.inbound.image_matches import ImageMatching
 from commerce_agent.application.services.inbound.message_changes import MessageChanges

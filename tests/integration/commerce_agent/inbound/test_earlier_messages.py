@@ -96,7 +96,7 @@ async def test_history_that_is_still_arriving_is_read_again(env, waha):
     await env.db.execute("UPDATE channels SET first_linked_at = NULL, state = 'scan_qr_code'")
     await env.hears("jadi ya")
     assert await run(env) == "postponed"
-    await env.deliver(env.hooks.status("WORKING"))
+    await env.deliver(env.hooks.session_status("WORKING"))
     await run(env, "inbox.waha")
     for batch in ([], [old(env, "kedua")], [old(env, "pertama", 2)], []):
         assert not (await env.conversation())["earlier_loaded"]
@@ -108,7 +108,7 @@ async def test_history_that_is_still_arriving_is_read_again(env, waha):
 
 async def test_linking_again_does_not_move_the_week(env):
     for status in ("SCAN_QR_CODE", "WORKING"):
-        await env.deliver(env.hooks.status(status))
+        await env.deliver(env.hooks.session_status(status))
         await env.drain()
     assert await env.count("channels", "first_linked_at < now() - interval '59 minutes'") == 1
 

@@ -152,6 +152,7 @@ from gateway.application.services.setup.public_address import PublicAddressCheck
 from gateway.application.services.storefront.catalogue import StorefrontCatalogue
 from gateway.application.services.storefront.images import StorefrontImages
 from gateway.application.services.webhooks import PaymentWebhookAccess, WebhookAccess
+from gateway.application.services.whatsapp.private_contacts import PrivateContactStep
 from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
 from gateway.application.services.whatsapp.simulator import SimulatorService
@@ -269,6 +270,7 @@ class ConversationServices:
     channels: ChannelService
     channel_queries: ChannelQueries
     sessions: WhatsAppSessions
+    private_contact_step: PrivateContactStep
     simulator: SimulatorService
     live: LiveStream
     presence: Presence

@@ -53,6 +53,7 @@ from commerce_agent.infrastructure.whatsapp_cloud import GraphClients, MetaTempl
 from gateway.application.services.conversations.live_stream import LiveStream
 from gateway.application.services.conversations.presence import Presence
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
+from gateway.application.services.whatsapp.private_contacts import PrivateContactStep
 from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WahaClientFactory, WhatsAppSessions
 from gateway.application.services.whatsapp.simulator import SimulatorService
@@ -83,6 +84,7 @@ def build_conversations(resources: Resources) -> ConversationServices:
         channels=ChannelService(uow, resources.keys, utc_now, follow_mode=ai_modes.follow_number),
         channel_queries=channels,
         sessions=WhatsAppSessions(uow, resources.keys, _open_waha(settings), resources.addresses),
+        private_contact_step=PrivateContactStep(uow, AiModeService(uow, announcements)),
         simulator=SimulatorService(
             SqlSimulatedPhones(database),
             resources.media,

@@ -36,6 +36,7 @@ class ChannelRow:
     ai_mode: str | None = None
     allows_demo_model: bool = False
     awaits_private_contacts: bool = False
+    mode_offer_dismissed: bool = False
 
     @property
     def capabilities(self) -> Capabilities:

@@ -227,6 +227,7 @@ class Conversation(Aggregate):
 
     def finish_reading(self) -> None:
         self.reading_due_at = None
+
     def request_earlier(self, *, at: datetime) -> None:
         self.earlier_requested_at = at
 

@@ -9,7 +9,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.shop_status import work_of
 from gateway.interface.console.view import CurrentView, View
-from shared.health.checks import is_disconnected
+from shared.health.checks import is_disconnected, is_linked
 from shared.kernel.clock import utc_now
 
 router = console_router("/console/home", Scope.TENANT_READ)
@@ -36,10 +36,16 @@ async def home_page(view: CurrentView) -> Response:
 async def _attention(view: View) -> dict[str, Any]:
     """Load the open work that the member may do, and what else needs them."""
     channels = await view.channel_queries.list(view.tenant_id)
+    changeable = channels.data if view.caller.may(Scope.CHANNELS_WRITE) else ()
+    numbers = [each for each in changeable if each.active and is_linked(each)]
     reads_chats = view.caller.may(Scope.CONVERSATIONS_READ)
     return {
         "work": await view.open_work.list(view.tenant_id, *work_of(view.caller)),
         "numbers_down": sum(map(is_disconnected, channels.data)) if reads_chats else 0,
+        "awaiting_private": [each for each in numbers if each.awaits_private_contacts],
+        "without_mode": [
+            each for each in numbers if not (each.ai_mode or each.mode_offer_dismissed)
+        ],
         "recovery_key": await view.recovery_key.is_open(view.session.session),
     }
 

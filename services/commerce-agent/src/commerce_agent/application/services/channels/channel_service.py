@@ -154,6 +154,13 @@ class ChannelService:
             await self.follow_mode(tenant_id, channel_id)
         return channel
 
+    async def dismiss_mode_offer(self, tenant_id: TenantId, channel_id: ChannelId) -> None:
+        """Stop asking for the number's mode. Raises `ChannelNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            channel = await uow.channels.get(channel_id)
+            channel.dismiss_mode_offer()
+            await uow.commit()
+
     async def rotate_secret(self, tenant_id: TenantId, channel_id: ChannelId) -> str:
         """Generate a new webhook secret. The old one is accepted until `end_rotation`."""
         secret = self.new_secret()

@@ -11,6 +11,9 @@ from commerce_agent.application.ports.conversations.participants import ChangeNo
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.application.ports.turns.store import TurnOutcome
+from commerce_agent.application.services.conversations.earlier_messages import (
+    request_earlier_messages,
+)
 from commerce_agent.application.services.conversations.hand_over import (
     hand_over_to_staff,
     return_conversation,
@@ -261,6 +264,10 @@ async def queue_staff_reply(
     reply_to: str | None,
 ) -> tuple[SendId, ...]:
     """Queue a staff reply and take the conversation over. The caller commits."""
+    if conversation.inbound_seq == 0:  # staff write first
+        channel = await uow.channels.get(conversation.channel_id)
+        customer = await uow.customers.get(conversation.customer_id)
+        await request_earlier_messages(uow, channel, customer, conversation)
     at = await uow.now()
     reply_id = ReplyId(new_id())
     conversation.take_over(actor=actor, at=at, member=member_id)

@@ -12,12 +12,14 @@ from commerce_agent.application.ports.conversations.message_store import (
 )
 from commerce_agent.application.ports.inbound import ReceivedEvent
 from commerce_agent.application.services.conversations.ai_modes import follow_mode
+from commerce_agent.application.services.conversations.earlier_messages import (
+    request_earlier_messages,
+)
 from commerce_agent.application.services.conversations.out_of_hours import send_out_of_hours_reply
 from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.services.conversations.ticket_replies import reopen_resolved_tickets
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import correct_early_auto_replies
-from commerce_agent.application.services.inbound.earlier_messages import request_earlier_messages
 from commerce_agent.application.services.inbound.keywords import (
     Keywords,
     apply_keywords,

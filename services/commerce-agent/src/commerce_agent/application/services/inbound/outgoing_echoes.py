@@ -13,6 +13,9 @@ from commerce_agent.application.ports.conversations.send_store import EchoedSend
 from commerce_agent.application.ports.inbound import ReceivedEvent
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
+from commerce_agent.application.services.conversations.earlier_messages import (
+    request_earlier_messages,
+)
 from commerce_agent.application.services.conversations.hand_over import schedule_return_to_ai
 from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
@@ -23,7 +26,6 @@ from commerce_agent.application.services.inbound.customer_messages import (
     effective_sent_at,
     open_conversation,
 )
-from commerce_agent.application.services.inbound.earlier_messages import request_earlier_messages
 from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
 )

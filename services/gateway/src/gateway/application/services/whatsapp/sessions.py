@@ -19,6 +19,7 @@ from shared.kernel.ids import ChannelId, TenantId
 from shared.security.crypto import KeyRing
 from shared.waha.client import ServerVersion, SessionState, WahaClient
 from shared.waha.errors import WahaRefused, WahaUnavailable
+from shared.waha.recent_chats import RecentChat, read_recent_chats
 from shared.waha.session_config import (
     WebhookTarget,
     config_with_engine_events,
@@ -100,6 +101,12 @@ class WhatsAppSessions:
                 await uow.tx.enqueue(session_check_task(channel_id))
                 await uow.commit()
         return state
+
+    async def recent_chats(self, tenant_id: TenantId, channel_id: ChannelId) -> list[RecentChat]:
+        """List the linked phone's one-to-one chats, latest first. Nothing of them is stored."""
+        number = await self._load_context(tenant_id, channel_id)
+        async with self._waha(number) as waha:
+            return await read_recent_chats(waha)
 
     async def qr(self, tenant_id: TenantId, channel_id: ChannelId) -> bytes:
         """Return the pairing QR code as PNG. It is valid for about twenty seconds."""

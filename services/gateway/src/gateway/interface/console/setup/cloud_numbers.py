@@ -7,21 +7,25 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.services.channels.cloud_numbers import BadPin
+from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.domain.entities.channels.channel import (
     BadChannel,
     ChannelKind,
     ChannelNameTaken,
 )
 from gateway.application.public_urls import PublicAddresses
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.setup.number_modes import ModeForm, mode_facts, save_mode
 from gateway.interface.console.setup.numbers import free_name
 from gateway.interface.console.setup.steps import is_from_setup
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId
+from shared.persistence.unit_of_work import all_or_nothing
 from shared.whatsapp_cloud.errors import MetaRefused
 
 _PATH: Final = "/console/settings/numbers/cloud"
@@ -56,6 +60,10 @@ class CloudForm(FormModel):
         return {name: value for name, value in given.items() if value}
 
 
+class NewCloudForm(CloudForm, ModeForm):
+    """A number's details and mode."""
+
+
 class PinForm(FormModel):
     pin: str = Field(max_length=limits.RAW_TEXT, repr=False)
 
@@ -63,19 +71,25 @@ class PinForm(FormModel):
 @router.get("")
 async def new_cloud_number_page(view: CurrentView) -> Response:
     is_https = view.setup.address.is_https
-    return await view.page("console/setup/cloud_new.html", is_https=is_https)
+    return await view.page(
+        "console/setup/cloud_new.html", is_https=is_https, mode_facts=await mode_facts(view)
+    )
 
 
 @router.post("")
-async def add_cloud_number(view: CurrentView, form: Annotated[CloudForm, Form()]) -> Response:
-    with errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
-        channel, _secret = await view.channels.create(
-            view.tenant_id,
-            kind=ChannelKind.WHATSAPP_CLOUD,
-            name=form.name or await free_name(view),
-            verify_token=secrets.token_urlsafe(24),
-            **form.settings(needs_secrets=True),
-        )
+async def add_cloud_number(
+    view: CurrentView, form: Annotated[NewCloudForm, Form()], modes: Service[AiModeService]
+) -> Response:
+    async with all_or_nothing():
+        with errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
+            channel, _secret = await view.channels.create(
+                view.tenant_id,
+                kind=ChannelKind.WHATSAPP_CLOUD,
+                name=form.name or await free_name(view),
+                verify_token=secrets.token_urlsafe(24),
+                **form.settings(needs_secrets=True),
+            )
+        await save_mode(view, modes, channel, form)
     return done(go_to=f"{_PATH}/{channel.id}" + ("?from=setup" if is_from_setup(view) else ""))
 
 
@@ -88,6 +102,7 @@ async def cloud_number_page(view: CurrentView, channel_id: ChannelId) -> Respons
     return await view.page(
         "console/setup/cloud_number.html",
         channel=channel,
+        mode_facts=await mode_facts(view),
         verify_token=await view.cloud_setup.verify_token(tenant_id, channel_id),
         webhook_url=addresses.webhook(tenant_id, channel_id, channel.kind),
         traffic=await view.channel_queries.traffic(tenant_id, channel_id),

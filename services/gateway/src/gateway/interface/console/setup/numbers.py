@@ -12,6 +12,7 @@ from fastapi import Form, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 from pydantic import Field, Json
 
+from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.domain.entities.channels.channel import (
     BadChannel,
     Channel,
@@ -24,6 +25,7 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.setup.number_modes import ModeForm, mode_facts, save_mode
 from gateway.interface.console.setup.steps import errors_by_field, is_from_setup
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
@@ -31,6 +33,7 @@ from gateway.interface.schemas.whatsapp import PasskeyAssertion
 from shared.kernel import limits
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ChannelId
+from shared.persistence.unit_of_work import all_or_nothing
 from shared.security.addresses import AddressRefused
 from shared.waha.client import SessionState
 from shared.waha.errors import WahaRefused, WahaTooOld, WahaUnauthorized, WahaUnavailable
@@ -84,7 +87,11 @@ class NumberForm(FormModel):
     name: str = Field(default="", max_length=limits.CHANNEL_NAME)
 
 
-class OwnServerForm(NumberForm):
+class NewNumberForm(NumberForm, ModeForm):
+    """A number's name and mode."""
+
+
+class OwnServerForm(NewNumberForm):
     base_url: str = Field(max_length=limits.BASE_URL)
     api_key: str = Field(default="", max_length=limits.SECRET, repr=False)
     session: str = Field(default="default", pattern=rf"^[A-Za-z0-9_-]{{1,{limits.SESSION_NAME}}}$")
@@ -108,30 +115,44 @@ async def numbers_page(view: CurrentView) -> Response:
     channels = await view.channel_queries.list(view.tenant_id, limit=200)
     numbers = [channel for channel in channels.data if not channel.capabilities.simulated]
     waha = None if view.region else await waha_state(view)
-    return await view.page("console/setup/numbers.html", numbers=numbers, waha=waha)
+    return await view.page(
+        "console/setup/numbers.html", numbers=numbers, waha=waha, mode_facts=await mode_facts(view)
+    )
 
 
 @router.post("")
-async def add_number(view: CurrentView, form: Annotated[NumberForm, Form()]) -> Response:
+async def add_number(
+    view: CurrentView, form: Annotated[NewNumberForm, Form()], modes: Service[AiModeService]
+) -> Response:
     """Add a number on the platform's WAHA server and open its page."""
-    with errors_by_field(), errors_on("name", ChannelNameTaken):
-        channel = await view.setup.numbers.add(
-            view.tenant_id, view.shop.slug, form.name or await free_name(view)
-        )
+    async with all_or_nothing():
+        with errors_by_field(), errors_on("name", ChannelNameTaken):
+            channel = await view.setup.numbers.add(
+                view.tenant_id, view.shop.slug, form.name or await free_name(view)
+            )
+        await save_mode(view, modes, channel, form)
     return await _start_and_open(view, channel.id)
 
 
 @router.post("/own-server")
-async def add_own_number(view: CurrentView, form: Annotated[OwnServerForm, Form()]) -> Response:
-    with errors_by_field(), errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
-        channel, _secret = await view.channels.create(
-            view.tenant_id,
-            kind=ChannelKind.WAHA,
-            name=form.name or await free_name(view),
-            session=form.session,
-            base_url=form.base_url,
-            api_key=form.api_key or None,
-        )
+async def add_own_number(
+    view: CurrentView, form: Annotated[OwnServerForm, Form()], modes: Service[AiModeService]
+) -> Response:
+    async with all_or_nothing():
+        with (
+            errors_by_field(),
+            errors_on("name", ChannelNameTaken),
+            errors_on("base_url", BadChannel),
+        ):
+            channel, _secret = await view.channels.create(
+                view.tenant_id,
+                kind=ChannelKind.WAHA,
+                name=form.name or await free_name(view),
+                session=form.session,
+                base_url=form.base_url,
+                api_key=form.api_key or None,
+            )
+        await save_mode(view, modes, channel, form)
     return await _start_and_open(view, channel.id)
 
 
@@ -155,6 +176,7 @@ async def number_page(view: CurrentView, channel_id: ChannelId) -> Response:
     return await view.page(
         "console/setup/number.html",
         channel=channel,
+        mode_facts=await mode_facts(view),
         state=session,
         stage=_stage(channel, session.status),
         is_too_old=is_too_old,

@@ -7,9 +7,11 @@ from gateway.interface.console.setup import (
     checklist,
     cloud_numbers,
     hours,
+    number_modes,
     numbers,
     payment_accounts,
     payment_methods,
+    private_contacts,
     shop,
 )
 
@@ -19,5 +21,7 @@ SETUP_ROUTERS = (
     bank_feed.router,
     ai_tests.router,
     cloud_numbers.router,  # before the route that would match "cloud" as a number's id
+    number_modes.router,
+    private_contacts.router,
     *(module.router for module in (checklist, shop, hours, payment_accounts, numbers, ai)),
 )

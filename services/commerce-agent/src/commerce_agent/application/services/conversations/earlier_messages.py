@@ -17,7 +17,6 @@ from commerce_agent.application.ports.conversations.message_store import (
     NewMessage,
 )
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
-from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.tasks import earlier_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
@@ -26,8 +25,10 @@ from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.ai_modes import chat_mode, may_model_read
 from commerce_agent.domain.services.inbound.alias_rules import addresses_of
+from commerce_agent.domain.services.turn_rules import MAX_STORE_WAIT
 from commerce_agent.domain.value_objects.ids import MessageId
-from shared.channels.events import QUOTED_MEDIA, MessageEvent
+from shared.channels.events import MessageEvent
+from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ConversationId, new_id
 from shared.messaging.port import Claim, Postpone
@@ -102,8 +103,10 @@ class EarlierMessageLoader:
             if conversation is None or await uow.history.private_among(history.addresses):
                 return True
             now = await uow.now()
-            # The history has these too, and they would then never be answered.
-            if await has_unstored_messages(uow, conversation, now=now):
+            # A new message that is not stored yet may be in the history, and must be answered.
+            if claim.age < MAX_STORE_WAIT and await uow.inbox.unsettled_of(
+                conversation.customer_id
+            ):
                 return False
             has_grown = await _store(uow, conversation, history)
             if history.messages and not has_grown:

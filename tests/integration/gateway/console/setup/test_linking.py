@@ -1,0 +1,152 @@
+"""Choosing a number's mode, and its private contacts."""
+
+import json
+import time
+from types import SimpleNamespace
+
+import pytest
+import pytest_asyncio
+
+from tests.support import rows
+from tests.support.fakes.fake_waha import FakeWaha, Status
+from tests.support.fakes.waha_webhooks import Webhooks
+from tests.support.gateway.app import running, settings_for
+from tests.support.gateway.console import console_member, field_errors, text_of
+from tests.support.gateway.console import owner as owner
+
+PATH = "/console/settings/numbers"
+SISTER = "6281200000001@c.us"
+SISTER_LID = "4400001@lid"
+BUYER = "6281200000002@c.us"
+CLOUD = {"phone_number_id": "1", "business_account_id": "2", "access_token": "t", "app_secret": "s"}
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def waha():
+    async with FakeWaha(engine="GOWS") as server:
+        yield server
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def http(gateway_db, waha):
+    settings = settings_for(gateway_db)
+    security = settings.security.model_copy(update={"outbound_allow_hosts": (waha.host,)})
+    async with running(settings.model_copy(update={"security": security})) as client:
+        yield client
+
+
+@pytest.fixture
+def add(http, gateway_db, owner, waha):
+    waha.begin_anew()
+
+    async def add_number(way="own-server", *, is_linked=True, **form):
+        form |= {"base_url": waha.url, "api_key": waha.api_key}
+        added = await http.post(f"{PATH}/{way}", data=form, headers=owner)
+        url = added.headers["hx-redirect"]
+        channel_id = url.rpartition("/")[2]
+        if is_linked:
+            await gateway_db.execute(
+                "UPDATE channels SET state = 'working', first_linked_at = now() WHERE id = $1",
+                channel_id,
+            )
+
+        async def stored():
+            [row] = await gateway_db.fetch("SELECT * FROM channels WHERE id = $1", channel_id)
+            return row["ai_mode"], row["allows_demo_model"], row["awaits_private_contacts"]
+
+        return SimpleNamespace(url=url, id=channel_id, stored=stored)
+
+    return add_number
+
+
+def ticked(*addresses, name="Kak Dewi"):
+    return json.dumps({"addresses": addresses, "name": name})
+
+
+@pytest.mark.parametrize(
+    ("way", "form", "expected"),
+    [
+        ("own-server", {}, (None, False, False)),
+        ("own-server", {"ai_mode": "answer", "allows_demo_model": "true"}, ("answer", True, True)),
+        ("cloud", CLOUD | {"ai_mode": "assist"}, ("assist", False, False)),
+    ],
+)
+async def test_a_new_number_has_the_chosen_mode(add, http, owner, way, form, expected):
+    number = await add(way, **form)
+    assert await number.stored() == expected
+    assert f'value="{expected[0] or "assist"}" checked' in await text_of(http, number.url, owner)
+
+
+@pytest.mark.parametrize("is_linked", [True, False])
+async def test_a_later_choice_waits_for_contacts_only_before_linking(add, http, owner, is_linked):
+    number = await add(is_linked=is_linked)
+    refused = await http.post(f"{number.url}/mode", data={"ai_mode": "private"}, headers=owner)
+    assert list(field_errors(refused)) == ["ai_mode"]
+    await http.post(f"{number.url}/mode", data={"ai_mode": "after_hours"}, headers=owner)
+    assert await number.stored() == ("after_hours", False, not is_linked)
+
+
+async def test_home_offers_the_choice_once(add, http, owner, gateway_db, shop):
+    number = await add()
+    dismiss = f"{number.url}/mode/dismiss"
+    _, agent = await console_member(gateway_db, shop, "agent")
+    assert dismiss not in await text_of(http, "/console/home", agent)
+    assert dismiss in await text_of(http, "/console/home", owner)
+    await http.post(dismiss, headers=owner)
+    assert dismiss not in await text_of(http, "/console/home", owner)
+    assert await number.stored() == (None, False, False)
+
+
+@pytest.mark.quick
+async def test_a_ticked_contact_becomes_private(add, http, owner, waha, gateway_db, shop):
+    number = await add(ai_mode="assist")
+    url = f"{number.url}/private"
+    chats = enumerate((BUYER, SISTER_LID, SISTER, "120363@g.us"))
+    old = [Webhooks().payload("isi pesan", chat=chat, at=time.time() - age) for age, chat in chats]
+    waha.sessions["default"].link(old, every=0)
+    waha.sessions["default"].contacts[SISTER] = {"name": "Kak Dewi", "pushname": "dw"}
+    waha.sessions["other"].link([Webhooks().payload(chat="628777@c.us")], every=0)
+    waha.lids[SISTER_LID] = SISTER
+    assert url in await text_of(http, "/console/home", owner)
+
+    page = await text_of(http, url, owner)
+    assert "Chats found: 2" in page
+    assert "isi pesan" not in page
+    assert page.index(BUYER) < page.index(SISTER_LID) < page.index("Kak Dewi")
+    for search in ("dewi", "0812-0000-0001"):
+        page = await text_of(http, f"{url}?q={search}", owner)
+        assert (SISTER in page, BUYER in page) == (True, False)
+    await http.post(url, data={"contacts": ticked(SISTER, SISTER_LID)}, headers=owner)
+
+    stored = await gateway_db.fetch("SELECT * FROM customers WHERE tenant_id = $1", shop.id)
+    assert [(each["name"], each["ai_mode"]) for each in stored] == [("Kak Dewi", "private")]
+    assert "Already private" in await text_of(http, url, owner)
+    assert url not in await text_of(http, "/console/home", owner)
+
+
+async def test_a_refused_contact_is_named_and_nothing_changes(add, http, owner, gateway_db, shop):
+    number = await add(ai_mode="assist")
+    url = f"{number.url}/private"
+    await rows.a_conversation(gateway_db, shop.id, number.id, address=BUYER)
+    await gateway_db.execute(
+        "INSERT INTO unmatched_proofs (tenant_id, id, customer_id, path, mimetype, digest)"
+        " SELECT tenant_id, id, id, 'p', 'image/png', 'd' FROM customers WHERE tenant_id = $1",
+        shop.id,
+    )
+    form = {"contacts": [ticked(SISTER), ticked(BUYER, name="Bu Ani")], "erase": "true"}
+
+    assert "Bu Ani" in field_errors(await http.post(url, data=form, headers=owner))["ticked"]
+    assert field_errors(await http.post(url, data={"contacts": ticked("1@g.us")}, headers=owner))
+
+    stored = await gateway_db.fetch("SELECT ai_mode FROM customers WHERE tenant_id = $1", shop.id)
+    assert [each["ai_mode"] for each in stored] == [None]
+    assert await number.stored() == ("assist", False, True)
+
+
+@pytest.mark.parametrize(("status", "text"), [(400, "keeps no list"), (503, "does not answer")])
+async def test_without_a_list_she_can_skip(add, http, owner, waha, status, text):
+    number = await add(ai_mode="assist")
+    waha.fault("/chats", Status(status))
+    assert text in await text_of(http, f"{number.url}/private", owner)
+    await http.post(f"{number.url}/private", headers=owner)
+    assert await number.stored() == ("assist", False, False)
