@@ -110,7 +110,7 @@ async def test_a_ticked_contact_becomes_private(add, http, owner, waha, gateway_
     assert url in await text_of(http, "/console/home", owner)
 
     page = await text_of(http, url, owner)
-    assert "Chats found: 2" in page
+    assert "Chats from the phone: 2" in page
     assert "isi pesan" not in page
     assert page.index(BUYER) < page.index(SISTER_LID) < page.index("Kak Dewi")
     for search in ("dewi", "0812-0000-0001"):

@@ -184,6 +184,8 @@ async def _should_read(uow: UnitOfWork, conversation: Conversation) -> bool:
         return False
     if tenant.ai_paused_at or not tenant.is_active or not may_model_read(channel, customer):
         raise Postpone(_RETRY_DELAY)
+    if conversation.awaits_earlier(await uow.now()):
+        raise Postpone(timedelta(seconds=1))
     return True
 
 

@@ -47,7 +47,9 @@ function readUntilStable() {
   total = summary.total;
   const quiet = total === "0" ? QUIET_WHILE_EMPTY_MS : QUIET_MS;
   const isArriving = "mayGrow" in list.dataset && Date.now() - grownAt < quiet;
-  document.getElementById("arriving").hidden = !isArriving || "problem" in summary;
+  const notice = document.getElementById("arriving");
+  notice.hidden &&= !isArriving;
+  notice.classList.toggle("ended", !isArriving || "problem" in summary);
   clearTimeout(timer);
   if (isArriving) timer = setTimeout(refresh, POLL_MS, list);
 }
