@@ -238,6 +238,13 @@ class TenantService:
             tenant.set_checking_model(name, at=self.now(), default=default)
             await uow.commit()
 
+    async def switch_proposals(self, tenant_id: TenantId, *, is_on: bool) -> None:
+        """Start or stop making proposals. The open ones stay."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.switch_proposals(is_on=is_on, at=self.now())
+            await uow.commit()
+
     async def suspend(self, tenant_id: TenantId) -> Tenant:
         """Suspend a shop. Nothing is deleted."""
         async with self.uow(tenant_id) as uow:

@@ -283,6 +283,12 @@ class Tenant(Aggregate):
             fields = ("checking_model",)
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
 
+    def switch_proposals(self, *, is_on: bool, at: datetime) -> None:
+        if self.proposals_off == is_on:
+            self.proposals_off = not is_on
+            fields = ("proposals_off",)
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
+
     def set_tax(self, rule: TaxRule, *, at: datetime) -> None:
         """Replace the tax and service charge. Confirmed orders keep their totals."""
         if rule != self.tax:

@@ -1,11 +1,13 @@
 """Repository interface for proposals."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Protocol
+from uuid import UUID
 
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.proposal import Proposal
-from commerce_agent.domain.value_objects.ids import ProposalId
+from commerce_agent.domain.value_objects.ids import CustomerId, ProposalId, VariantId
 from shared.kernel.ids import ConversationId
 
 
@@ -24,6 +26,24 @@ class ProposalRepository(Protocol):
         self, conversation_id: ConversationId, *, closed_since: datetime | None = None
     ) -> Sequence[Proposal]:
         """Return a chat's open proposals and those closed since a time, oldest first."""
+        ...
+
+    async def recorded_ids(self, conversation_id: ConversationId) -> Mapping[UUID, UUID]:
+        """Return the id in the books of each of a chat's recorded proposals, by its own id."""
+        ...
+
+    async def current_order(self, order_id: UUID) -> Order | None:
+        """Read a placed order, or the change that replaced it, without a lock."""
+        ...
+
+    async def orders_since(self, customer_id: CustomerId, since: datetime) -> Sequence[Order]:
+        """Read a customer's placed orders that were not cancelled, oldest first, without locks."""
+        ...
+
+    async def walk_in_sales(
+        self, variant_id: VariantId, start: datetime, end: datetime
+    ) -> Sequence[Order]:
+        """Read the sales of a variant that have no customer, as `orders_since` does."""
         ...
 
     def add(self, new: Proposal) -> None: ...

@@ -1,6 +1,6 @@
 """A shop's quiet hours, applied to follow-ups and broadcasts in the shop's time zone."""
 
-from datetime import datetime, timedelta
+from datetime import datetime, time, timedelta
 from typing import Final
 from zoneinfo import ZoneInfo
 
@@ -10,6 +10,8 @@ AWAKE_FOR: Final = timedelta(hours=1)
 """For this long after their last message, a customer is answered in quiet hours too."""
 _GRACE: Final = timedelta(minutes=5)
 """Lets a message that was queued just before quiet hours wait for its turn."""
+_EVENING: Final = time(20)
+_NOON: Final = time(12)
 
 
 def after_quiet_hours(tenant: Tenant, at: datetime) -> datetime:
@@ -21,6 +23,14 @@ def quiet_from(tenant: Tenant, queued_at: datetime) -> datetime | None:
     """Return the time from which quiet hours forbid sending a message that is queued now."""
     start = tenant.selling.quiet_hours.next_start(_local(tenant, queued_at))
     return start + _GRACE if start else None
+
+
+def evening_of(tenant: Tenant, at: datetime) -> datetime:
+    """Return 20:00 on the shop's day of ``at``, or the hour before quiet hours if that is earlier."""
+    local = _local(tenant, at)
+    evening = datetime.combine(local, _EVENING, local.tzinfo)
+    quiet = tenant.selling.quiet_hours.next_start(datetime.combine(local, _NOON, local.tzinfo))
+    return min(evening, quiet - timedelta(hours=1)) if quiet else evening
 
 
 def _local(tenant: Tenant, at: datetime) -> datetime:

@@ -91,6 +91,18 @@ _JOURNALS: Final = Removal(
     """,
 )
 
+_PROPOSALS: Final = Removal(
+    table="proposals",
+    # an open payment finds its order through the chat's closed proposals
+    expired="""
+        r.decided_at < :before AND NOT EXISTS (
+            SELECT FROM proposals o WHERE o.conversation_id = r.conversation_id
+            AND o.status = 'open' AND o.kind <> 'reply')
+    """,
+    age="decided_at",
+    remove="DELETE FROM proposals WHERE tenant_id = :tenant AND id = ANY(:ids)",
+)
+
 _DELIVERY_WORK: Final = """
     (SELECT key FROM queue_messages
      WHERE tenant_id = :tenant AND queue = 'crm_tasks' AND kind = 'webhook.deliver'
@@ -225,7 +237,7 @@ _BANK_TEXTS: Final = Removal(
 
 KINDS: Final = {
     "raw_events": (_RAW_EVENTS,),
-    "journals": (_JOURNALS,),
+    "journals": (_JOURNALS, _PROPOSALS),
     "jobs": (_JOBS,),
     "deliveries": (_DELIVERIES,),
     "chat_files": (_RECEIVED_FILES, _SENT_FILES),

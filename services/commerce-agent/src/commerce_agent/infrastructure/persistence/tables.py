@@ -173,6 +173,12 @@ conversations = Table(
     Index("ix_conversations_needs_person", "tenant_id", postgresql_where=text(NEEDS_PERSON_SQL)),
     Index("ix_conversations_promised", "tenant_id", postgresql_where=text(IS_PROMISED_SQL)),
     Index("ix_conversations_agreed", "tenant_id", postgresql_where=text(HAS_AGREED_SQL)),
+    Index(
+        "ix_conversations_reading",
+        "tenant_id",
+        "reading_due_at",
+        postgresql_where=text("reading_due_at is not null"),
+    ),
     Index("ix_conversations_status", "tenant_id", "status", "assignee"),
     Index(
         "ix_conversations_assignee",

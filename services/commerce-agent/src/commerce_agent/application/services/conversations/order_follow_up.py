@@ -8,6 +8,7 @@ from uuid import UUID
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.services.conversations.hand_over import language_for
+from commerce_agent.application.services.conversations.recorded_proposals import close_recorded
 from commerce_agent.application.services.notifications.orders import announce_placed
 from commerce_agent.application.tasks import FOLLOW_UP_DELAY, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -20,10 +21,10 @@ MAX_DELAY: Final = timedelta(minutes=1)
 
 
 async def update_chat_states(uow: UnitOfWork, events: Sequence[OrderEvent]) -> None:
-    """Update the state of the customers' conversations, or leave a locked one to a task."""
+    """Update the state of the customers' conversations, and leave the rest to a task."""
     for customer_id in {each.customer_id for each in events}:
-        for locked in await uow.conversations.follow_orders(customer_id):
-            await uow.tx.enqueue(follow_up_task(locked))
+        for conversation_id in await uow.conversations.follow_orders(customer_id):
+            await uow.tx.enqueue(follow_up_task(conversation_id))
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +39,7 @@ class OrderFollowUp:
     announcements: ChangeNotifier
 
     async def handle(self, claim: Claim) -> None:
-        """Update the conversation's state and announce orders that no reply has announced.
+        """Update the chat's state and proposals, and announce orders that no reply has.
 
         Raises:
             ClaimLost: another worker did.
@@ -59,6 +60,7 @@ class OrderFollowUp:
                 if unannounced:
                     await announce_placed(uow, conversation, await language_for(uow, conversation))
                 await uow.conversations.follow_orders(conversation.customer_id)
+                await close_recorded(uow, conversation)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         await self.announcements.conversation_changed(claim.tenant_id, conversation_id)

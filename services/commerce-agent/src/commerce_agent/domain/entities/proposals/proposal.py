@@ -33,6 +33,21 @@ class ProposalDecided(Conflict):
     message = "This proposal has been dealt with already."
 
 
+class ProposalRecorded(Conflict):
+    code = "proposal_recorded"
+    message = "This is in your books already."
+
+
+class PossibleDuplicate(Conflict):
+    code = "possible_duplicate"
+    message = "Something similar was recorded meanwhile. Check whether it is the same."
+
+
+class ProposalWaits(Conflict):
+    code = "proposal_waits"
+    message = "Record the order first."
+
+
 class ProposalStatus(StrEnum):
     OPEN = "open"
     ACCEPTED = "accepted"
@@ -61,6 +76,8 @@ class Proposal(Aggregate):
     created_at: datetime
     status: ProposalStatus = ProposalStatus.OPEN
     decided_at: datetime | None = None
+    recorded_as: UUID | None = None
+    """The order or the receipt that stands for it in the books, if that has another id."""
     version: int = 1
 
     @classmethod
@@ -97,11 +114,14 @@ class Proposal(Aggregate):
         if not self.is_open:
             raise ProposalDecided
 
-    def close(self, status: ProposalStatus, *, at: datetime) -> None:
+    def close(
+        self, status: ProposalStatus, *, at: datetime, recorded_as: UUID | None = None
+    ) -> None:
         """End an open proposal. Raises as `require_open` does."""
         self.require_open()
         self.status = status
         self.decided_at = at
+        self.recorded_as = recorded_as
         self._announce(ProposalClosed, at)
 
     def _announce(self, event: type[ProposalEvent], at: datetime) -> None:

@@ -1,4 +1,4 @@
-"""The alerts about open work: one when an item opens, and one when it is overdue."""
+"""The alerts about open work: when an item opens and when it is overdue, or one a day."""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
@@ -8,10 +8,12 @@ from typing import Final
 from sqlalchemy import ColumnElement, Subquery, func, or_, select, update
 
 from commerce_agent.application.tasks import Alert, WorkAlert
+from commerce_agent.domain.services.quiet_hours import after_quiet_hours, evening_of
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.infrastructure.persistence.alerts.recipients import Recipient
 from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders
+from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRepository
 from commerce_agent.infrastructure.persistence.work.kinds import KINDS
 from commerce_agent.infrastructure.persistence.work.model import Alerts, WorkItem, WorkKind
 from commerce_agent.infrastructure.persistence.work.queries import read_items
@@ -20,6 +22,8 @@ from shared.persistence.unit_of_work import Transaction
 
 _OPENED: Final = "opened"
 _OVERDUE: Final = "overdue"
+_DAILY: Final = "daily"
+"""The key under which the day of the last evening alert is stored."""
 _MAX_DELAY: Final = timedelta(days=1)
 """After a longer outage, what opened or became overdue before this is only on Home."""
 _MAX_TIME_ALLOWED: Final = timedelta(days=60)
@@ -40,7 +44,7 @@ async def dispatch_work_alerts(tx: Transaction, members: Collection[Recipient]) 
     since = max(work_since, now - _MAX_DELAY)
     items = await read_items(tx, KINDS, lambda each: _may_alert(each, since), with_scheduled=True)
 
-    stages = {}
+    stages = {_DAILY: sent[_DAILY]} if _DAILY in sent else {}
     news: dict[tuple[WorkKind, str], list[WorkItem]] = defaultdict(list)
     for item in items:
         key = f"{item.kind.name} {item.id}"
@@ -53,10 +57,34 @@ async def dispatch_work_alerts(tx: Transaction, members: Collection[Recipient]) 
     for (kind, stage), new in news.items():
         await _enqueue(tx, members, kind, new, is_overdue=stage == _OVERDUE)
 
-    next_at = min((e.due_at for e in items if e.due_at and not e.is_overdue), default=None)
+    times = [item.due_at for item in items if item.due_at and not item.is_overdue]
+    if daily := [item for item in items if item.alerts is Alerts.DAILY and not item.is_test]:
+        times.append(await _alert_in_evening(tx, members, daily, stages, now))
+    next_at = min(times, default=None)
     if (stages, next_at) != (sent, check_at):
         own = update(alert_senders).filter_by(tenant_id=tx.tenant_id)
         await tx.connection.execute(own.values(work_alerts=stages, work_check_at=next_at))
+
+
+async def _alert_in_evening(
+    tx: Transaction,
+    members: Collection[Recipient],
+    items: Sequence[WorkItem],
+    stages: dict[str, str],
+    now: datetime,
+) -> datetime:
+    """Enqueue the day's alert if it is due, note that in ``stages``, and return the next time."""
+    tenant = await SqlTenantRepository(tx.connection, tx.tenant_id).get(tx.tenant_id)
+    evening = evening_of(tenant, now)
+    if now < evening:
+        return evening
+    today = evening.date().isoformat()
+    if stages.get(_DAILY) != today and after_quiet_hours(tenant, now) == now:
+        stages[_DAILY] = today
+        for kind in {item.kind for item in items}:
+            own = [item for item in items if item.kind is kind]
+            await _enqueue(tx, members, kind, own, is_overdue=False)
+    return evening + timedelta(days=1)
 
 
 def _may_alert(items: Subquery, since: datetime) -> ColumnElement[bool]:
@@ -88,7 +116,7 @@ async def _enqueue(
             continue
         hears_all = member.available or kind.alert is not AlertKind.NEEDS_PERSON
         own = [item for item in items if hears_all or item.assignee == member.id]
-        is_summary = len(own) > _MAX_SINGLE_ALERTS
+        is_summary = len(own) > _MAX_SINGLE_ALERTS or items[0].alerts is Alerts.DAILY
         work = WorkAlert(kind=kind.name, is_overdue=is_overdue, is_summary=is_summary)
         for item in own[:1] if is_summary else own:
             for target in member.targets:

@@ -95,7 +95,14 @@ _MOVE = (
 )
 _MOVED_AS_THEY_ARE = [
     text(_MOVE.format(table))
-    for table in ("notes", "knowledge_questions", "reply_corrections", "ai_tests", "lost_sales")
+    for table in (
+        "notes",
+        "knowledge_questions",
+        "reply_corrections",
+        "ai_tests",
+        "lost_sales",
+        "proposals",
+    )
 ]
 # A customer who asked for a product in both conversations is told once. The wider request remains.
 _SECOND_STOCK_REQUESTS = text(

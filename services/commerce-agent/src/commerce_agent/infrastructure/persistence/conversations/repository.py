@@ -47,6 +47,7 @@ from commerce_agent.infrastructure.persistence.conversations.merge import merge_
 from commerce_agent.infrastructure.persistence.conversations.state import FOLLOWED_STATE_SQL
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.channels.attention import Attention
 from shared.channels.capabilities import kinds_with
@@ -144,6 +145,10 @@ _FOLLOW_ORDERS = text(
         WHERE c.tenant_id = :tenant AND c.id = free.id
     )
     SELECT id, state, id IN (SELECT id FROM free) AS is_moved FROM stale
+    UNION ALL
+    SELECT c.id, c.state, false FROM conversations c
+    WHERE c.tenant_id = :tenant AND c.customer_id = :customer
+      AND EXISTS (SELECT FROM proposals WHERE conversation_id = c.id AND {IS_WORK})
     """  # noqa: S608 - constants
 )
 """An unpaid order means ``payment``; else the latest order decides. A basket keeps its state."""

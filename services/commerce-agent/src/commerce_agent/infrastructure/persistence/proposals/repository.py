@@ -1,29 +1,43 @@
 """SQL storage for proposals."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import cache
-from typing import get_args
+from typing import Any, Final, get_args
+from uuid import UUID
 
 from pydantic import TypeAdapter
-from sqlalchemy import RowMapping, select
+from sqlalchemy import ColumnElement, RowMapping, Select, exists, func, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposalContent
 from commerce_agent.domain.entities.proposals.proposal import (
     Proposal,
     ProposalNotFound,
     ProposalStatus,
 )
-from commerce_agent.domain.value_objects.ids import ProposalId
+from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, ProposalId, VariantId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
+from commerce_agent.infrastructure.persistence.orders.repository import (
+    read_orders,
+    select_replacement,
+)
+from commerce_agent.infrastructure.persistence.orders.tables import order_lines, orders
 from commerce_agent.infrastructure.persistence.proposals.tables import proposals
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.mapping import from_row, to_row
+
+_RECORDED: Final = (
+    ProposalStatus.ACCEPTED,
+    ProposalStatus.EDITED,
+    ProposalStatus.RECORDED_ELSEWHERE,
+)
 
 
 class SqlProposalRepository(OneRowRepository[Proposal]):
@@ -46,6 +60,50 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         if closed_since is not None:
             is_wanted |= proposals.c.decided_at >= closed_since
         return await self._all(proposals.c.conversation_id == conversation_id, is_wanted)
+
+    async def recorded_ids(self, conversation_id: ConversationId) -> Mapping[UUID, UUID]:
+        query = (
+            select(proposals.c.id, func.coalesce(proposals.c.recorded_as, proposals.c.id))
+            .filter_by(tenant_id=self._tenant_id, conversation_id=conversation_id)
+            .where(proposals.c.status.in_(_RECORDED))
+        )
+        return dict((await self._connection.execute(query)).all())
+
+    async def current_order(self, order_id: UUID) -> Order | None:
+        current = None
+        query = self._placed().where(orders.c.id == order_id)
+        while found := await read_orders(self._connection, self._tenant_id, query):
+            [current] = found
+            query = select_replacement(current)
+        return current
+
+    async def orders_since(self, customer_id: CustomerId, since: datetime) -> Sequence[Order]:
+        return await self._sales(
+            orders.c.customer_id == customer_id, orders.c.confirmed_at >= since
+        )
+
+    async def walk_in_sales(
+        self, variant_id: VariantId, start: datetime, end: datetime
+    ) -> Sequence[Order]:
+        has_variant = exists().where(
+            order_lines.c.tenant_id == self._tenant_id,
+            order_lines.c.order_id == orders.c.id,
+            order_lines.c.variant_id == variant_id,
+        )
+        return await self._sales(
+            orders.c.customer_id == WALK_IN, orders.c.created_at.between(start, end), has_variant
+        )
+
+    async def _sales(self, *where: ColumnElement[bool]) -> list[Order]:
+        query = self._placed().where(orders.c.status != OrderStatus.CANCELLED, *where)
+        return await read_orders(
+            self._connection, self._tenant_id, query.order_by(orders.c.confirmed_at)
+        )
+
+    def _placed(self) -> Select[Any]:
+        return (
+            select(orders).filter_by(tenant_id=self._tenant_id).where(orders.c.number.is_not(None))
+        )
 
 
 @cache

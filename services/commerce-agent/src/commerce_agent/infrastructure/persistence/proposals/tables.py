@@ -6,6 +6,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 IS_OPEN = text("status = 'open'")
+IS_WORK = "proposals.status = 'open' AND proposals.kind <> 'reply'"
 
 proposals = Table(
     "proposals",
@@ -17,11 +18,13 @@ proposals = Table(
     Column("status", Text, nullable=False),
     Column("content", JSONB, nullable=False),
     Column("quoted_ids", ARRAY(Uuid), nullable=False),
+    Column("recorded_as", Uuid),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("decided_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
     Index("ix_proposals_conversation", "conversation_id", "created_at"),
+    Index("ix_proposals_decided", "tenant_id", "decided_at"),
     Index("ix_proposals_open", "tenant_id", "created_at", postgresql_where=IS_OPEN),
 )

@@ -77,7 +77,7 @@ from commerce_agent.infrastructure.persistence.payments.tables import (
     payments,
     unmatched_proofs,
 )
-from commerce_agent.infrastructure.persistence.proposals.tables import IS_OPEN, proposals
+from commerce_agent.infrastructure.persistence.proposals.tables import IS_OPEN, IS_WORK, proposals
 from commerce_agent.infrastructure.persistence.returns.tables import WAITS_FOR_STAFF, returns
 from commerce_agent.infrastructure.persistence.tables import conversations
 from commerce_agent.infrastructure.persistence.tickets.tables import ticket_events, tickets
@@ -115,6 +115,9 @@ def _of_order(table: Any, column: ColumnElement[Any]) -> ColumnElement[Any]:
     return select(column).where(is_own).correlate(table).scalar_subquery()
 
 
+_IS_TEST_CHAT: Final = conversations.c.channel_id.in_(text(TEST_CHANNELS).columns(channels.c.id))
+
+
 def _chats(
     condition: str,
     opened_at: ColumnElement[Any],
@@ -127,7 +130,7 @@ def _chats(
         _sql(condition),
         opened_at=opened_at,
         due_at=due_at,
-        is_test=conversations.c.channel_id.in_(text(TEST_CHANNELS).columns(channels.c.id)),
+        is_test=_IS_TEST_CHAT,
         alerts=alerts,
         conversation_id=conversations.c.id,
     )
@@ -247,6 +250,33 @@ APPROVALS: Final = WorkKind(
     item_url="/console/orders/{id}",
     working_time=lambda _: timedelta(minutes=15),
     right=Right.MANAGE_ORDERS,
+)
+
+PROPOSALS: Final = WorkKind(
+    name="proposals",
+    items=items_of(
+        proposals,
+        _sql(IS_WORK),
+        opened_at=proposals.c.created_at,
+        is_test=select(_IS_TEST_CHAT)
+        .where(
+            conversations.c.tenant_id == TENANT, conversations.c.id == proposals.c.conversation_id
+        )
+        .correlate(proposals)
+        .scalar_subquery(),
+        alerts=Alerts.DAILY,
+    ),
+    english=Wording("Sales to record", "Orders and payments that the AI read in your chats."),
+    indonesian=Wording(
+        "Penjualan perlu dicatat", "Pesanan dan pembayaran yang dibaca AI dari chat Anda."
+    ),
+    icon="proposals",
+    item_url="/console/proposals",
+    list_url="/console/proposals",
+    badge="proposals",
+    right=Right.MANAGE_ORDERS,
+    needs_chats=True,
+    keeps_customer_waiting=False,
 )
 
 _PROOFS: Final = union_all(
@@ -666,6 +696,6 @@ KINDS: Final = (
     *(MODEL_FAILURES, CHATS, ANSWERS, DEALS, APPROVALS, AGREED_ORDERS),
     *(PROOFS, TRANSFERS, PAYMENT_QUESTIONS, REQUESTS),
     *(FAILED_BOOKINGS, PARCELS, PICK_UPS, RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS, TICKETS),
-    *(LATER_ORDERS, CASH),
+    *(PROPOSALS, LATER_ORDERS, CASH),
 )
 """In the order of Home."""

@@ -37,6 +37,8 @@ class Alerts(StrEnum):
     OPENED_AND_OVERDUE = "opened_and_overdue"
     OVERDUE = "overdue"
     """Staff opened it themselves, or the alert of the event that opened it has told them."""
+    DAILY = "daily"
+    """One alert in the evening, for all items of the kind."""
     NONE = "none"
 
     @property

@@ -26,6 +26,7 @@ POLL_INTERVAL: Final = timedelta(seconds=2)
 _ASSIGNED: Final = "conversation.assigned"
 _SCOPES: Final = {
     "conversation": Scope.CONVERSATIONS_READ,
+    "proposal": Scope.CONVERSATIONS_READ,
     "send": Scope.CONVERSATIONS_READ,
     "ticket": Scope.TICKETS_READ,
     "customer": Scope.CUSTOMERS_READ,

@@ -1,0 +1,133 @@
+"""Compares a chat's proposals with the books, so that no sale or money is recorded twice."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence, Set
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Final
+from uuid import UUID
+
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.proposals.content import (
+    ProposedOrder,
+    ProposedPayment,
+    ProposedReply,
+)
+from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.events.proposal_events import ProposalCreated
+from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
+from shared.kernel.money import Money
+
+_SAME_OCCASION: Final = timedelta(hours=12)
+"""Less than a day, because a regular may order the same every day."""
+_MAX_SIMILAR: Final = 3
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InBooks:
+    """What the books hold of one proposal."""
+
+    is_recorded: bool = False
+    recorded_as: UUID | None = None
+    similar: Sequence[Order | Payment] = ()
+    """The orders or receipts that may be the same. Only staff can tell."""
+    order: Order | None = None
+    """The order of a payment, once it is recorded."""
+
+
+async def find_in_books(uow: UnitOfWork, proposal: Proposal, customer_id: CustomerId) -> InBooks:
+    """Look a proposal up. An order or a receipt stands for only one proposal of a chat."""
+    content = proposal.content
+    if isinstance(content, ProposedReply):
+        return InBooks()
+    recorded = await uow.proposals.recorded_ids(proposal.conversation_id)
+    if isinstance(content, ProposedOrder):
+        return await _find_order(uow, content, customer_id, taken=set(recorded.values()))
+    order = await uow.proposals.current_order(recorded.get(content.order_id, content.order_id))
+    if order is None:
+        return InBooks()
+    return await _find_payment(uow, content, order, taken=set(recorded.values()))
+
+
+async def close_recorded(uow: UnitOfWork, conversation: Conversation) -> None:
+    """Close the proposals of a locked chat that have reached the books in another way."""
+    for proposal in in_recording_order(await uow.proposals.of_conversation(conversation.id)):
+        found = await find_in_books(uow, proposal, conversation.customer_id)
+        if found.is_recorded:
+            status = ProposalStatus.RECORDED_ELSEWHERE
+            proposal.close(status, at=await uow.now(), recorded_as=found.recorded_as)
+            await uow.flush()  # the next proposal must find this entry taken
+
+
+async def check_new_proposals(uow: UnitOfWork, events: Sequence[ProposalCreated]) -> None:
+    """Close what was recorded while the chat was being read."""
+    for conversation_id in {event.conversation_id for event in events}:
+        await close_recorded(uow, await uow.conversations.get(conversation_id))
+
+
+def in_recording_order(proposals: Iterable[Proposal]) -> list[Proposal]:
+    """Sort orders before payments and replies, each by their time in the chat."""
+
+    def position(proposal: Proposal) -> tuple[object, ...]:
+        match proposal.content:
+            case ProposedOrder(agreed_at=agreed_at):
+                return 0, agreed_at
+            case ProposedPayment(paid_at=paid_at, amount=amount):
+                return 1, amount is None, paid_at
+        return 2, proposal.created_at
+
+    return sorted(proposals, key=position)
+
+
+async def _find_order(
+    uow: UnitOfWork, proposed: ProposedOrder, customer_id: CustomerId, *, taken: Set[UUID]
+) -> InBooks:
+    start = proposed.agreed_at
+    end = start + _SAME_OCCASION
+    others = [
+        order
+        for order in await uow.proposals.orders_since(customer_id, start - _SAME_OCCASION)
+        if order.id != proposed.replaces and order.id not in taken
+    ]
+    for order in others:
+        is_in_time = order.confirmed_at is not None and start <= order.confirmed_at <= end
+        if is_in_time and order.replaces == proposed.replaces and _has_same_goods(order, proposed):
+            return InBooks(is_recorded=True, recorded_as=order.id)
+    variant_id = next((line.variant_id for line in proposed.lines if line.variant_id), None)
+    sales = await uow.proposals.walk_in_sales(variant_id, start, end) if variant_id else ()
+    at_counter = [
+        sale for sale in sales if sale.id not in taken and _has_same_goods(sale, proposed)
+    ]
+    others.sort(key=lambda order: _has_same_goods(order, proposed))
+    return InBooks(similar=[*at_counter, *others][-_MAX_SIMILAR:])
+
+
+def _has_same_goods(order: Order, proposed: ProposedOrder) -> bool:
+    units = Counter[VariantId | str]()
+    for line in order.lines:
+        units[line.name.casefold() if line.is_custom else line.variant_id] += line.quantity
+    for wanted in proposed.lines:
+        units[wanted.variant_id or wanted.name.casefold()] -= wanted.quantity
+    return not any(units.values())
+
+
+async def _find_payment(
+    uow: UnitOfWork, proposed: ProposedPayment, order: Order, *, taken: Set[UUID]
+) -> InBooks:
+    if order.status.is_paid:
+        return InBooks(is_recorded=True, order=order)
+    has_new_money = order.paid > proposed.paid_before.amount
+    similar = []
+    for receipt in await uow.payments.receipts_of(order.id):
+        if receipt.id in taken or not receipt.status.has_money:
+            continue
+        is_equal = proposed.amount == Money(receipt.balance.captured, order.currency)
+        delay = (receipt.paid_at or receipt.created_at) - proposed.paid_at
+        if is_equal and has_new_money and timedelta(0) <= delay <= _SAME_OCCASION:
+            return InBooks(is_recorded=True, recorded_as=receipt.id, order=order)
+        if is_equal or delay >= -_SAME_OCCASION or receipt.created_at >= proposed.paid_at:
+            similar.append(receipt)
+    return InBooks(similar=similar, order=order)

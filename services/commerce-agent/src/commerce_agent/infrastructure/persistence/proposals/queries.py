@@ -1,0 +1,153 @@
+"""SQL read queries for proposals."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Final
+from uuid import UUID
+
+from sqlalchemy import exists, false, func, select, text, union_all
+
+from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.entities.proposals.content import ProposalKind
+from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.model_health.store import SqlModelHealthStore
+from commerce_agent.infrastructure.persistence.proposals.repository import to_proposal
+from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK, proposals
+from commerce_agent.infrastructure.persistence.tables import conversations, messages
+from shared.kernel.ids import ConversationId, TenantId
+from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
+from shared.persistence.tables import channels, model_health, sends, tenants
+from shared.persistence.unit_of_work import Transaction
+
+RECORD_PERIOD: Final = timedelta(days=30)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class QuotedMessage:
+    id: UUID
+    is_from_customer: bool
+    text: str
+    """Empty for a file without a caption."""
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReadingState:
+    """How many chats are still to be read, and the stored facts that stop readings."""
+
+    unread_chats: int
+    has_mode: bool
+    is_off: bool
+    is_paused: bool
+    is_over_budget: bool
+    is_model_failing: bool
+    awaits_private_contacts: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposalRecord:
+    """What staff did with proposed orders and payments."""
+
+    accepted: int = 0
+    edited: int = 0
+    dismissed: int = 0
+
+    @property
+    def decided(self) -> int:
+        return self.accepted + self.edited + self.dismissed
+
+
+class SqlProposalQueries(SqlQueries):
+    """Reads the proposals of the chats that the viewer may see."""
+
+    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
+        super().__init__(database)
+        self._visibility = visibility
+
+    async def list(
+        self,
+        tenant_id: TenantId,
+        *,
+        status: ProposalStatus = ProposalStatus.OPEN,
+        conversation_id: ConversationId | None = None,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[Proposal]:
+        """List proposals, oldest first."""
+        query = select(proposals).filter_by(tenant_id=tenant_id, status=status.value)
+        if conversation_id is not None:
+            query = query.filter_by(conversation_id=conversation_id)
+        query = query.where(self._visibility.allows(proposals))
+        page = await self._select_page(tenant_id, query, limit, cursor, id=proposals.c.id)
+        return page.map(to_proposal)
+
+    async def chats_with_work(
+        self, tenant_id: TenantId, *, limit: int, cursor: str | None = None
+    ) -> Page[ConversationId]:
+        """List the chats with an open order or payment, in an order that decisions do not change."""
+        chat = proposals.c.conversation_id
+        query = select(chat).filter_by(tenant_id=tenant_id).distinct()
+        query = query.where(text(IS_WORK), self._visibility.allows(proposals))
+        page = await self._select_page(tenant_id, query, limit, cursor, id=chat)
+        return page.map(lambda row: ConversationId(row[chat]))
+
+    async def quotes(
+        self, tenant_id: TenantId, shown: Sequence[Proposal]
+    ) -> Mapping[UUID, QuotedMessage]:
+        """Read the messages that proposals quote, without those that were deleted."""
+        ids = [each for proposal in shown for each in proposal.quoted_ids]
+        if not ids:
+            return {}
+        transcript = messages.c.content["transcript"]["text"].astext
+        stored = select(
+            messages.c.id,
+            (messages.c.direction == "in").label("is_from_customer"),
+            func.coalesce(transcript, messages.c.body, "").label("text"),
+            messages.c.sent_at.label("at"),
+        ).where(
+            messages.c.tenant_id == tenant_id,
+            messages.c.id.in_(ids),
+            messages.c.revoked_at.is_(None),
+        )
+        sent = select(sends.c.id, false(), sends.c.body, sends.c.created_at).where(
+            sends.c.tenant_id == tenant_id, sends.c.id.in_(ids)
+        )
+        rows = (await self._execute(tenant_id, union_all(stored, sent))).mappings()
+        return {row["id"]: from_row(QuotedMessage, row) for row in rows}
+
+    async def reading_state(self, tenant_id: TenantId) -> ReadingState:
+        unread = select(func.count()).where(
+            conversations.c.tenant_id == tenant_id,
+            conversations.c.reading_due_at.is_not(None),
+            self._visibility.allows(conversations),
+        )
+        has_number = exists().where(channels.c.tenant_id == tenant_id, channels.c.active)
+        is_failing = exists().where(model_health.c.tenant_id == tenant_id, model_health.c.is_outage)
+        query = select(
+            unread.scalar_subquery().label("unread_chats"),
+            has_number.where(channels.c.ai_mode.is_not(None)).label("has_mode"),
+            tenants.c.proposals_off.label("is_off"),
+            tenants.c.ai_paused_at.is_not(None).label("is_paused"),
+            is_failing.label("is_model_failing"),
+            has_number.where(channels.c.awaits_private_contacts).label("awaits_private_contacts"),
+        ).where(tenants.c.id == tenant_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (await tx.connection.execute(query)).mappings().one()
+            is_over_budget = await SqlModelHealthStore(tx.connection, tenant_id).is_over_budget()
+        return from_row(ReadingState, row, is_over_budget=is_over_budget)
+
+    async def record(self, tenant_id: TenantId) -> ProposalRecord:
+        """Count staff's decisions of the last `RECORD_PERIOD`."""
+        decisions = (ProposalStatus.ACCEPTED, ProposalStatus.EDITED, ProposalStatus.DISMISSED)
+        query = (
+            select(proposals.c.status, func.count())
+            .where(proposals.c.tenant_id == tenant_id, proposals.c.status.in_(decisions))
+            .where(proposals.c.kind != ProposalKind.REPLY)
+            .where(proposals.c.decided_at > func.platform_now() - RECORD_PERIOD)
+            .group_by(proposals.c.status)
+        )
+        return ProposalRecord(**dict((await self._execute(tenant_id, query)).tuples().all()))
