@@ -109,7 +109,7 @@ class SqlStock(TenantStore):
 
     async def reserve(self, order: Order, *, had: Order | None = None) -> None:
         if order.is_test:
-            await self._require_available(order)
+            await self.require_available(order)
         for (sku, variant_id), wanted in _to_move(order):
             if moved := await self._update(_RESERVE, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted)
@@ -124,7 +124,7 @@ class SqlStock(TenantStore):
     async def try_reserve(self, order: Order) -> bool:
         await self.lock(order)
         try:
-            await self._require_available(order)
+            await self.require_available(order)
         except OutOfStock:
             return False
         await self.reserve(order)
@@ -251,7 +251,7 @@ class SqlStock(TenantStore):
             _MOVEMENT, row | {"order_id": order.id, "return_id": cause.id, "cost": cost}
         )
 
-    async def _require_available(self, order: Order) -> None:
+    async def require_available(self, order: Order) -> None:
         for (sku, variant_id), quantity in _sorted(order):
             available = await self._available(order, variant_id)
             if available is not None and available < quantity:
