@@ -9,6 +9,7 @@ _TENANT = "tenant_id = nullif(current_setting('app.tenant', true), '')::uuid"
 _STATEMENTS = f"""
 ALTER TABLE tenants ADD proposals_off boolean NOT NULL DEFAULT false;
 ALTER TABLE conversations ADD reading_due_at timestamptz;
+ALTER TABLE payments ADD notifies boolean;
 CREATE TABLE proposals (
     tenant_id uuid NOT NULL,
     id uuid NOT NULL,
@@ -59,3 +60,4 @@ def downgrade() -> None:
     op.execute("DROP TABLE proposals")
     op.execute("ALTER TABLE conversations DROP reading_due_at")
     op.execute("ALTER TABLE tenants DROP proposals_off")
+    op.execute("ALTER TABLE payments DROP notifies")

@@ -116,6 +116,7 @@ from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpde
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from commerce_agent.infrastructure.persistence.shipments import SqlShipmentQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherQueries
@@ -197,6 +198,7 @@ class HelpdeskServices:
     chat_templates: ChatTemplates
     ai_tests: AiTestService
     proposals: ProposalService
+    proposal_queries: SqlProposalQueries
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

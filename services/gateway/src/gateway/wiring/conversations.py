@@ -24,7 +24,11 @@ from commerce_agent.application.services.follow_ups.follow_up_service import (
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
+from commerce_agent.application.services.orders.changes import OrderChanges
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
+from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.proposals.requests import ReadingRequests
+from commerce_agent.application.services.proposals.reviews import ProposalReviews
 from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.tickets.boards import (
@@ -39,6 +43,7 @@ from commerce_agent.application.services.whatsapp_templates import (
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
+from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
@@ -46,6 +51,7 @@ from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInb
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
+from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
@@ -65,6 +71,7 @@ from gateway.wiring.resources import Resources
 from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now
 from shared.persistence.database import Database
+from shared.persistence.unit_of_work import all_or_nothing
 from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
 
@@ -80,6 +87,7 @@ def build_conversations(resources: Resources) -> ConversationServices:
         resources.keys, settings.outbound_hosts, settings.waha.waha_timeout_seconds
     )
     ai_modes = AiModeService(uow, announcements)
+    checks = PaymentStatusSync(uow, resources.gateways, StoredQrImages(resources.media))
     return ConversationServices(
         channels=ChannelService(uow, resources.keys, utc_now, follow_mode=ai_modes.follow_number),
         channel_queries=channels,
@@ -95,7 +103,7 @@ def build_conversations(resources: Resources) -> ConversationServices:
         live=LiveStream(SqlEventStream(database), cache, resources.stopping),
         presence=Presence(cache, utc_now),
         desk_for=lru_cache(maxsize=1000)(
-            partial(_build_helpdesk, database, announcements, channels)
+            partial(_build_helpdesk, database, announcements, channels, OrderChanges(uow, checks))
         ),
         message_files=SqlMessageFiles(database),
         ticket_boards=TicketBoardService(uow),
@@ -110,6 +118,7 @@ def _build_helpdesk(
     database: Database,
     announcements: ChangeNotifier,
     channels: ChannelQueries,
+    changes: OrderChanges,
     viewer: Viewer | None,
 ) -> HelpdeskServices:
     """Build the helpdesk services over one visibility filter, so none can bypass it."""
@@ -141,7 +150,10 @@ def _build_helpdesk(
         ),
         readings=ReadingRequests(uow),
         chat_templates=ChatTemplates(uow, announcements),
-        proposals=ProposalService(uow),
+        proposals=ProposalService(
+            uow, ProposalReviews(uow, StaffOrderService(uow)), changes, all_or_nothing
+        ),
+        proposal_queries=SqlProposalQueries(database, visibility),
         ai_tests=AiTestService(uow, threads, SqlProductQueries(database)),
     )
 

@@ -104,6 +104,10 @@ class Stock(Protocol):
         """
         ...
 
+    async def require_available(self, order: Order) -> None:
+        """Raise `OutOfStock` if `reserve` would now."""
+        ...
+
     async def try_reserve(self, order: Order) -> bool:
         """Reserve all of the order's units, or none. Returns whether it did."""
         ...

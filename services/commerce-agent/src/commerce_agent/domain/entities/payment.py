@@ -89,6 +89,8 @@ class Payment(PaymentAttempt):
     """The order whose money the requested refund takes first; ``None`` for the payment's own."""
     corrects: PaymentId | None = None
     """The reversed payment whose money this one holds, with another method, account or date."""
+    notifies: bool | None = None
+    """Whether staff want the customer told of this money. With ``None``, its order decides."""
     is_remittance: bool = False
     """True if it was recorded for a COD order after dispatch, so that a courier collected it."""
     courier_account_id: MoneyAccountId | None = None
@@ -570,6 +572,9 @@ class Payment(PaymentAttempt):
         self.corrects = corrects
         self.is_remittance = is_remittance
         self.courier_account_id = courier_account_id
+
+    def choose_notification(self, notifies: bool | None) -> None:
+        self.notifies = notifies
 
     def record_kept_fees(self, fees: Mapping[OrderId, int]) -> None:
         """Note the fees that a courier or a bank kept of these orders. Zero removes an order's."""

@@ -76,7 +76,8 @@ class ConversationRepository(Protocol):
         """Update the state of the customer's conversations to match their basket and orders.
 
         Never waits for a lock, so it may be called while an order is locked. Returns the
-        conversations that another transaction holds and that still have to be moved.
+        conversations that are left to a task: one that another transaction holds and that still
+        has to be moved, and one with a proposed order or payment.
         """
         ...
 

@@ -26,7 +26,7 @@ def quiet_from(tenant: Tenant, queued_at: datetime) -> datetime | None:
 
 
 def evening_of(tenant: Tenant, at: datetime) -> datetime:
-    """Return 20:00 on the shop's day of ``at``, or the hour before quiet hours if that is earlier."""
+    """Return 20:00 on the shop's day of ``at``, at the latest an hour before quiet hours."""
     local = _local(tenant, at)
     evening = datetime.combine(local, _EVENING, local.tzinfo)
     quiet = tenant.selling.quiet_hours.next_start(datetime.combine(local, _NOON, local.tzinfo))

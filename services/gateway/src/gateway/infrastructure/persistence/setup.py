@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import timedelta
 from typing import Any
 
-from sqlalchemy import exists, func, select, text
+from sqlalchemy import exists, func, select, text, true
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.domain.entities.channels.channel import PLAYGROUND_SESSION, Channel
@@ -15,6 +15,7 @@ from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.domain.value_objects.tenants.role import PRESETS_WITHOUT_CHATS
 from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcasts
 from commerce_agent.infrastructure.persistence.delivery import to_delivery_rules
+from commerce_agent.infrastructure.persistence.proposals.tables import proposals
 from commerce_agent.infrastructure.persistence.returns.tables import returns
 from commerce_agent.infrastructure.persistence.tenants.members import memberships
 from commerce_agent.infrastructure.persistence.tenants.repository import insert_tenant, to_selling
@@ -27,7 +28,7 @@ from shared.kernel.demo import SELF_TEST_SHOP
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.metadata import sql_list
-from shared.persistence.tables import off_server_backup
+from shared.persistence.tables import channels, off_server_backup
 from shared.persistence.unit_of_work import Transaction
 
 _REPLACE = text(
@@ -160,6 +161,11 @@ class SqlSetup:
         rows["tickets"] = rows["tickets"].where(tickets.c.opened_by.not_in(("returns", "payments")))
         has_chats = func.coalesce(memberships.c.preset, "").not_in(PRESETS_WITHOUT_CHATS)
         rows["team"] = rows.pop("memberships").where(memberships.c.active, has_chats).offset(1)
+        has_mode = exists().where(
+            channels.c.tenant_id == tenant_id, channels.c.ai_mode.is_not(None)
+        )
+        has_proposal = exists().where(proposals.c.tenant_id == tenant_id)
+        rows["proposals"] = select(true()).where(has_mode | has_proposal)
         query = select(*(exists(each).label(name) for name, each in rows.items()))
         async with Transaction(self._database, tenant_id) as tx:
             used = (await tx.connection.execute(query)).mappings().one()

@@ -16,6 +16,7 @@ CONTENTS: Final = "README"
 
 TOPICS: Final = {
     "buka-toko": "setup settings/shop settings/numbers settings/team",
+    "nomor-sendiri": "proposals",
     "produk": "products settings/storefront",
     "pembayaran": "payments settings/payment-methods settings/bank-feed settings/tax",
     "pengiriman": "packing shipments/tracking settings/shipping",

@@ -257,6 +257,12 @@ MENU: Final = (
         ),
         about=N_("Prices, stock and variants"),
     ),
+    _section(
+        "proposals",
+        N_("To record"),
+        Scope.CONVERSATIONS_WRITE,
+        about=N_("Orders and payments that the AI proposes from your chats"),
+    ),
     _section("payments", N_("Payments"), Scope.CUSTOMERS_READ),  # a packer has no use for it
     _section("returns", N_("Returns"), Scope.ORDERS_READ),
     _section("customers", N_("Customers"), Scope.CUSTOMERS_READ),

@@ -36,6 +36,7 @@ from gateway.interface.console.money import bank, bank_lines, courier_payouts, s
 from gateway.interface.console.orders import cod_refund, refund_items
 from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.pricing import order_adjustments, rates, tax
+from gateway.interface.console.proposals import routes as proposal_routes
 from gateway.interface.console.returns import routers as return_routers
 from gateway.interface.console.settings import (
     alerts,
@@ -177,6 +178,7 @@ def include_routes(app: FastAPI) -> None:
         cod_refund.router,
         *return_routers,
         vouchers.router,
+        proposal_routes.router,
         price_lists.router,
         tax.router,
         rates.router,

@@ -28,6 +28,7 @@ from gateway.interface.controllers.crm.conversations import (
     conversation_controller,
     inbox_controller,
     participant_controller,
+    proposal_controller,
 )
 from gateway.interface.controllers.crm.delivery import rates_controller, rules_controller
 from gateway.interface.controllers.crm.jobs import breaker_controller, dead_letter_controller
@@ -125,6 +126,7 @@ CRM_ROUTERS = tuple(
         assistant_controller,
         participant_controller,
         follow_up_controller,
+        proposal_controller,
         label_controller,
         quick_reply_controller,
         knowledge_controller,

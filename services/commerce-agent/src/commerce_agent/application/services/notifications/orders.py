@@ -76,6 +76,7 @@ async def find_fallback(
 
 AUTHOR: Final = "platform"
 _PAID: Final = (NotificationKind.PAID, NotificationKind.HANDED_OVER)
+_SAYS_MONEY_CAME: Final = (*_PAID, NotificationKind.PART_PAID, NotificationKind.UNMATCHED)
 _ASKS_TO_PAY: Final = (
     NotificationKind.CHANGED,
     NotificationKind.CORRECTED,
@@ -148,12 +149,12 @@ class OrderNotifier:
         order: Order,
         claim: Claim,
     ) -> None:
-        if not (order.notifies() or occasion.is_asked_for):
+        payments = await uow.payments.of_order(order.id)
+        if not (order.notifies(_choice_of_staff(occasion, payments)) or occasion.is_asked_for):
             return
         tenant = await uow.tenants.get(order.tenant_id)
         customer = await uow.customers.get(order.customer_id)
         at = await uow.now()
-        payments = await uow.payments.of_order(order.id)
         if not customer.accepts_notifications or not _is_still_true(occasion, order, payments, at):
             return
 
@@ -188,6 +189,14 @@ async def _is_expiry_outdated(uow: UnitOfWork, order: Order) -> bool:
     if await uow.orders.is_ordered_again(order):
         return True
     return await has_staff_written(uow, order, since=order.expires_at)
+
+
+def _choice_of_staff(occasion: NotificationKind, payments: Sequence[Payment]) -> bool | None:
+    """Return whether staff want the news of the latest money sent, if they have said so."""
+    receipts = [payment for payment in payments if payment.status.has_money]
+    if occasion not in _SAYS_MONEY_CAME or not receipts:
+        return None
+    return max(receipts, key=lambda receipt: receipt.created_at).notifies
 
 
 async def _send_once(

@@ -73,6 +73,8 @@ class ReceiptOptions(TypedDict, total=False):
     """Pay an expired order although its voucher has been used up since."""
     expected_receipts: int | None
     """How many payments the caller saw on the first order, to stop a repeat."""
+    notify: bool
+    """Whether the customer is told. By default, the order decides."""
     bank_line: BankLine
     """The line that it is booked from, which the caller has locked and will link."""
     is_simulated: bool
@@ -185,6 +187,7 @@ async def _book_for_customer(
     payment = await enter_receipt(
         uow, first, details, applied=applied, unapplied=unapplied, rng=rng, at=at
     )
+    payment.choose_notification(options.get("notify"))
     payment.record_kept_fees({share.order.id: share.fee for share in own_shares})
     payment.record_remitted({share.order.id: share.remitted for share in own_shares})
 

@@ -1,29 +1,167 @@
 """Staff's decisions on proposals."""
 
-from dataclasses import dataclass
+import random
+from collections.abc import Callable, Collection, Mapping
+from contextlib import AbstractAsyncContextManager
+from dataclasses import dataclass, field
+from typing import Unpack
+from uuid import UUID
 
+from commerce_agent.application.services.conversations.conversation_service import queue_staff_reply
+from commerce_agent.application.services.conversations.recorded_proposals import (
+    InBooks,
+    close_recorded,
+    find_in_books,
+)
+from commerce_agent.application.services.message_parts import text_parts
+from commerce_agent.application.services.orders.changes import OrderChanges
+from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
+from commerce_agent.application.services.payments.receipts import BadReceipt
+from commerce_agent.application.services.proposals.orders import new_order
+from commerce_agent.application.services.proposals.reviews import ProposalReview, ProposalReviews
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.proposals.proposal import (
-    Proposal,
-    ProposalNotFound,
-    ProposalStatus,
+from commerce_agent.domain.entities.proposals.content import (
+    ProposedOrder,
+    ProposedPayment,
+    ProposedReply,
 )
-from commerce_agent.domain.value_objects.ids import ProposalId
+from commerce_agent.domain.entities.proposals.proposal import (
+    PossibleDuplicate,
+    Proposal,
+    ProposalDecided,
+    ProposalNotFound,
+    ProposalOutdated,
+    ProposalRecorded,
+    ProposalStatus,
+    ProposalTotalChanged,
+)
+from commerce_agent.domain.value_objects.ids import OrderId, ProposalId, UserId
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Acceptance:
+    """Who accepts a proposal, what they saw and what they chose."""
+
+    actor: str
+    authorize: Callable[[ProposalReview, ManualMethod | None], None]
+    """Raises if they could not do the same by hand."""
+    member_id: UserId | None = None
+    expected_total: int | None = None
+    distinct_from: Collection[UUID] = ()
+    """The similar orders or receipts that they say are something else."""
+    method: ManualMethod | None = None
+    """For a payment whose chat does not name one."""
+    paid_into: str | None = None
+    notify: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class ProposalService:
-    """Accepts and dismisses proposals. The chat's lock serializes that, so only the first counts."""
+    """Accepts and dismisses proposals under their chat's lock, so that each is decided once."""
 
     uow: UnitOfWorkFactory
+    reviews: ProposalReviews
+    changes: OrderChanges
+    all_or_nothing: Callable[[], AbstractAsyncContextManager[None]]
+    rng: random.Random = field(default_factory=random.Random)
 
     async def get(self, tenant_id: TenantId, proposal_id: ProposalId) -> Proposal:
         """Return a proposal of a chat that the caller may see. Raises `ProposalNotFound`."""
         async with self.uow(tenant_id) as uow:
             proposal, _ = await _lock(uow, proposal_id)
         return proposal
+
+    async def review(self, tenant_id: TenantId, proposal_id: ProposalId) -> ProposalReview:
+        """Raises `ProposalNotFound`, `ProposalOutdated`, `ProposalDecided`."""
+        proposal = await self.get(tenant_id, proposal_id)
+        proposal.require_open()
+        for review in await self.reviews.of_chat(tenant_id, proposal.conversation_id):
+            if review.proposal.id == proposal_id:
+                return review
+        raise ProposalDecided
+
+    async def accept(
+        self, tenant_id: TenantId, proposal_id: ProposalId, acceptance: Acceptance
+    ) -> Proposal:
+        """Place the order, book the payment or send the reply, and close the proposal with it.
+
+        Raises:
+            ProposalNotFound, ProposalOutdated, ProposalDecided: it is not open, or not current.
+            ProposalRecorded, PossibleDuplicate: the books hold it, or may hold it.
+            ProposalWaits: its order, or an earlier payment, comes first.
+            ProposalTotalChanged: the total is not the one that staff saw.
+            As `StaffOrderService.place` and `ManualPaymentService.record` do.
+        """
+        review = await self.review(tenant_id, proposal_id)
+        content = review.proposal.content
+        named = content.method if isinstance(content, ProposedPayment) else None
+        method = named or acceptance.method
+        acceptance.authorize(review, method)
+        if review.obstacle is not None:
+            raise review.obstacle
+        if review.total and acceptance.expected_total not in (None, review.total.amount):
+            raise ProposalTotalChanged
+        match content:
+            case ProposedOrder():
+                return await self._place(review, content, acceptance)
+            case ProposedPayment():
+                return await self._book(review, content, method, acceptance)
+            case ProposedReply():
+                return await self._send(review.proposal, content, acceptance)
+
+    async def dismiss(
+        self, tenant_id: TenantId, proposal_id: ProposalId, *, same_as: UUID | None = None
+    ) -> Proposal:
+        """Close a proposal without recording it. An order's proposed payments end with it.
+
+        ``same_as`` is the similar order or receipt that stands for it. The payments then go to
+        that order. Raises `PossibleDuplicate` for any other id, and as `review` does.
+        """
+        async with self.uow(tenant_id) as uow:
+            proposal, conversation = await _lock(uow, proposal_id)
+            proposal.require_open()
+            at = await uow.now()
+            books = await find_in_books(uow, proposal, conversation.customer_id)
+            if books.is_recorded or same_as in {each.id for each in books.similar}:
+                proposal.close(
+                    ProposalStatus.RECORDED_ELSEWHERE,
+                    at=at,
+                    recorded_as=books.recorded_as or same_as,
+                )
+                await uow.flush()
+                await close_recorded(uow, conversation)
+            elif same_as is not None:
+                raise PossibleDuplicate
+            else:
+                for other in await uow.proposals.of_conversation(conversation.id):
+                    if other is proposal or other.pays(proposal.id):
+                        other.close(ProposalStatus.DISMISSED, at=at)
+            await uow.commit()
+        return proposal
+
+    async def record_edited(
+        self,
+        tenant_id: TenantId,
+        proposal_id: ProposalId,
+        claims: Mapping[OrderId, Money | None],
+        *,
+        method: ManualMethod,
+        amount: Money,
+        actor: str,
+        **options: Unpack[ReceiptOptions],
+    ) -> None:
+        """Book a payment as staff have edited it. Raises as `review` and `book_receipts` do."""
+        async with self.uow(tenant_id) as uow:
+            proposal, _ = await _lock(uow, proposal_id)
+            proposal.require_open()
+            wanted = [(await uow.orders.get(key), claim) for key, claim in claims.items()]
+            [receipt] = await book_receipts(uow, wanted, method, amount, actor, options, self.rng)
+            proposal.close(ProposalStatus.EDITED, at=receipt.created_at, recorded_as=receipt.id)
+            await uow.commit()
 
     async def close_edited(self, tenant_id: TenantId, proposal_id: ProposalId) -> None:
         """Close a proposal that staff record through a form. A repeated call changes nothing.
@@ -36,6 +174,97 @@ class ProposalService:
             if proposal.status is not ProposalStatus.EDITED:
                 proposal.close(ProposalStatus.EDITED, at=await uow.now())
             await uow.commit()
+
+    async def _place(
+        self, review: ProposalReview, proposed: ProposedOrder, acceptance: Acceptance
+    ) -> Proposal:
+        assert review.total is not None
+        tenant_id = review.proposal.tenant_id
+        if proposed.replaces is not None:
+            _require_new(review.books, acceptance)
+            await self.changes.close_payment(tenant_id, proposed.replaces)
+        async with self.all_or_nothing():
+            async with self.uow(tenant_id) as uow:
+                proposal, conversation = await _lock_current(uow, review.proposal.id)
+                customer_id = conversation.customer_id
+                await uow.orders.find_draft(customer_id)  # waits for an order that is being placed
+                _require_new(await find_in_books(uow, proposal, customer_id), acceptance)
+                proposal.close(ProposalStatus.ACCEPTED, at=await uow.now())
+                await uow.commit()
+            await self.reviews.orders.place(
+                tenant_id,
+                new_order(proposed, customer_id, actor=acceptance.actor, notify=acceptance.notify),
+                actor=acceptance.actor,
+                order_id=OrderId(proposal.id),
+                expected_total=review.total.amount,
+                notify=acceptance.notify,
+                warnings=[],
+            )
+        return proposal
+
+    async def _book(
+        self,
+        review: ProposalReview,
+        proposed: ProposedPayment,
+        method: ManualMethod | None,
+        acceptance: Acceptance,
+    ) -> Proposal:
+        assert review.order is not None
+        assert review.total is not None
+        if method is None:
+            raise BadReceipt("Choose how the customer paid.", field="method")
+        async with self.uow(review.proposal.tenant_id) as uow:
+            proposal, conversation = await _lock_current(uow, review.proposal.id)
+            order = await uow.orders.get(review.order.id)
+            books = await find_in_books(uow, proposal, conversation.customer_id)
+            _require_new(books, acceptance)
+            if order.outstanding != review.order.outstanding:
+                raise ProposalTotalChanged
+            at = await uow.now()
+            options = ReceiptOptions(
+                paid_at=min(proposed.paid_at, at),  # a phone's clock can be ahead
+                paid_into=acceptance.paid_into,
+                allow_partial=True,
+                # staff were shown any equal transfer that the bank has confirmed
+                expected_receipts=len(await uow.payments.receipts_of(order.id)),
+                notify=acceptance.notify,
+            )
+            [receipt] = await book_receipts(
+                uow, [(order, None)], method, review.total, acceptance.actor, options, self.rng
+            )
+            proposal.close(ProposalStatus.ACCEPTED, at=at, recorded_as=receipt.id)
+            await uow.commit()
+        return proposal
+
+    async def _send(self, seen: Proposal, reply: ProposedReply, acceptance: Acceptance) -> Proposal:
+        async with self.uow(seen.tenant_id) as uow:
+            proposal, conversation = await _lock_current(uow, seen.id)
+            proposal.close(ProposalStatus.ACCEPTED, at=await uow.now())
+            await queue_staff_reply(
+                uow,
+                conversation,
+                text_parts(reply.text),
+                actor=acceptance.actor,
+                member_id=acceptance.member_id,
+                reply_to=None,
+            )
+            await uow.commit()
+        return proposal
+
+
+def _require_new(books: InBooks, acceptance: Acceptance) -> None:
+    if books.is_recorded:
+        raise ProposalRecorded
+    if any(each.id not in acceptance.distinct_from for each in books.similar):
+        raise PossibleDuplicate
+
+
+async def _lock_current(uow: UnitOfWork, proposal_id: ProposalId) -> tuple[Proposal, Conversation]:
+    proposal, conversation = await _lock(uow, proposal_id)
+    proposal.require_open()
+    if conversation.reading_due_at is not None:
+        raise ProposalOutdated
+    return proposal, conversation
 
 
 async def _lock(uow: UnitOfWork, proposal_id: ProposalId) -> tuple[Proposal, Conversation]:

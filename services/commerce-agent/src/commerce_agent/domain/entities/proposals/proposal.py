@@ -6,7 +6,7 @@ from enum import StrEnum
 from typing import Self
 from uuid import UUID
 
-from commerce_agent.domain.entities.proposals.content import ProposalContent
+from commerce_agent.domain.entities.proposals.content import ProposalContent, ProposedPayment
 from commerce_agent.domain.events.proposal_events import (
     ProposalClosed,
     ProposalCreated,
@@ -41,6 +41,11 @@ class ProposalRecorded(Conflict):
 class PossibleDuplicate(Conflict):
     code = "possible_duplicate"
     message = "Something similar was recorded meanwhile. Check whether it is the same."
+
+
+class ProposalTotalChanged(Conflict):
+    code = "proposal_total_changed"
+    message = "The amount has changed. Check it, then record it again."
 
 
 class ProposalWaits(Conflict):
@@ -106,6 +111,10 @@ class Proposal(Aggregate):
     @property
     def is_open(self) -> bool:
         return self.status is ProposalStatus.OPEN
+
+    def pays(self, order_id: UUID) -> bool:
+        """Check for a payment of this recorded or proposed order."""
+        return isinstance(self.content, ProposedPayment) and self.content.order_id == order_id
 
     def require_open(self) -> None:
         """Raises `ProposalOutdated`, `ProposalDecided`."""

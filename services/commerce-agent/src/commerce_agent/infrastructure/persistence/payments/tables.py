@@ -100,6 +100,7 @@ payments = Table(
     Column("moved", JSONB, nullable=False, server_default=text("'{}'")),
     Column("refund_order_id", UUID),
     Column("corrects", UUID),
+    Column("notifies", Boolean),
     Column("is_remittance", Boolean, nullable=False, server_default="false"),
     Column("borne", BigInteger, nullable=False, server_default="0"),
     Column("kept_fees", JSONB, nullable=False, server_default=text("'{}'")),

@@ -88,7 +88,7 @@ class SqlProposalQueries(SqlQueries):
     async def chats_with_work(
         self, tenant_id: TenantId, *, limit: int, cursor: str | None = None
     ) -> Page[ConversationId]:
-        """List the chats with an open order or payment, in an order that decisions do not change."""
+        """List the chats with an open order or payment. A decision moves none of them."""
         chat = proposals.c.conversation_id
         query = select(chat).filter_by(tenant_id=tenant_id).distinct()
         query = query.where(text(IS_WORK), self._visibility.allows(proposals))

@@ -27,6 +27,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.inbox.filters import PAGE_SIZE, CurrentFilter
 from gateway.interface.console.inbox.timeline import load_timeline
 from gateway.interface.console.orders.photos import line_photos
+from gateway.interface.console.proposals.cards import load_cards
 from gateway.interface.console.view import View, get_view
 from gateway.interface.http.console_session import CurrentSession
 from shared.kernel.ids import ConversationId
@@ -104,7 +105,7 @@ class InboxPage:
         return self._fragment("_thread", values)
 
     async def upcoming(self, conversation_id: ConversationId) -> Response:
-        """Render the chat's waiting deal and its scheduled follow-ups."""
+        """Render the chat's waiting deal, its proposals and its scheduled follow-ups."""
         values = await self._upcoming(await self.conversation(conversation_id))
         return self.view.fragment("console/follow_ups/_upcoming.html", **values)
 
@@ -203,12 +204,13 @@ class InboxPage:
     async def _upcoming(self, conversation: ConversationRow) -> TemplateContext:
         follow_up_filter = FollowUpFilter(conversation_id=conversation.id, is_open=True)
         follow_ups = await self._follow_ups.list(self.tenant_id, follow_up_filter)
-        values: TemplateContext = {"upcoming": follow_ups.data, "baskets": ()}
+        values: TemplateContext = {"upcoming": follow_ups.data, "baskets": (), "proposals": ()}
         if self.view.caller.may(Scope.ORDERS_READ):
             baskets = await self._orders.list(
                 self.tenant_id, customer_id=conversation.customer_id, status=OrderStatus.DRAFT
             )
             values["baskets"] = baskets.data
+            values["proposals"] = await load_cards(self.view, conversation.id)
         return values
 
     async def _panel(self, conversation: ConversationRow) -> TemplateContext:

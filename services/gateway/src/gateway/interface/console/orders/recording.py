@@ -16,6 +16,7 @@ from commerce_agent.application.services.payments.booking import AlreadyPaid, Re
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.services.payments.deposits import deposit_shares
@@ -138,6 +139,13 @@ class _Entry:
 async def record_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
     order = await view.order_queries.get(view.tenant_id, order_id)
+    return await render_record_dialog(view, order)
+
+
+async def render_record_dialog(
+    view: View, order: Order, proposal: Proposal | None = None
+) -> Response:
+    """Render the form for an order's payment, filled in from a proposed one if that is given."""
     replacement = await view.order_overviews.find_replacement(order)
     couriers = await view.receivables.couriers(view.tenant_id) if order.courier_holds else []
     courier = next((each for each in couriers if each.account_id == order.courier_account_id), None)
@@ -147,7 +155,8 @@ async def record_dialog(view: CurrentView, order_id: OrderId) -> Response:
         is_stray=not order.is_payable or replacement is not None,
         replacement=replacement,
         courier=courier,
-        receipts=len(await receipts_of(view, order_id)),
+        receipts=len(await receipts_of(view, order.id)),
+        proposal=proposal,
         accounts=await account_names(view),
     )
 
@@ -214,18 +223,22 @@ async def record_receipt(
     *,
     record: Recorder | None = None,
     undo: Undo | None = None,
+    paid_at: datetime | None = None,
 ) -> Response:
-    """Book a receipt, or ask what to do with its money. A given ``record`` knows the account."""
+    """Book a receipt, or ask what to do with its money. A given ``record`` knows the account.
+
+    ``paid_at`` is the time of the money unless the member has chosen another day.
+    """
     entry = _read_entry(form, orders)
     if _needs_payments_scope(form.method, entry):
         view.require(Scope.PAYMENTS_RECORD)
     if record is None:
-        await _require_account(view, form)
+        await require_account(view, form)
         record = partial(view.manual_payments.record_many, view.tenant_id)
     if "waive" in entry.answers and not form.reason:
         raise FieldError("reason", _("Give a reason."))
 
-    options = _receipt_options(view, form, entry)
+    options = _receipt_options(view, form, entry, paid_at)
     claims = _claims(orders, entry)
     question = await _book(view, record, claims, form.method, entry.kept, options)
     if question is None:
@@ -261,18 +274,20 @@ def _needs_payments_scope(method: ManualMethod, entry: _Entry) -> bool:
     return lowers_bill or not method.is_taken_at_counter
 
 
-async def _require_account(view: View, form: RecordForm) -> None:
+async def require_account(view: View, form: RecordForm) -> None:
     """Raise `FieldError` for a transfer that does not say which of several accounts got it."""
     is_transfer = form.method is ManualMethod.BANK_TRANSFER
     if is_transfer and not form.account and len(await account_names(view)) > 1:
         raise FieldError("paid_into", _("Choose the account that the money came into."))
 
 
-def _receipt_options(view: View, form: RecordForm, entry: _Entry) -> ReceiptOptions:
+def _receipt_options(
+    view: View, form: RecordForm, entry: _Entry, paid_at: datetime | None
+) -> ReceiptOptions:
     answers = entry.answers
     return ReceiptOptions(
         note=form.note,
-        paid_at=form.moment(view, unless=utc_now()),
+        paid_at=form.moment(view, unless=paid_at or utc_now()) or paid_at,
         paid_into=form.account,
         fee=None if entry.is_unapplied else entry.total_fee,
         allow_partial=bool(answers & {"part", "waive"}),

@@ -17,6 +17,12 @@ function showSummary(html) {
   $("close-why").focus();
 }
 
+function offer(text) {
+  replaced = textField().value;
+  setText(text);
+  showStatus(t("Written by the AI. Check it before you send."), { undo: true });
+}
+
 async function ask({ assist, language = "" }) {
   const [form, text, mode] = [$("composer"), textField().value, composerMode()];
   const buttons = $("assistant");
@@ -34,9 +40,7 @@ async function ask({ assist, language = "" }) {
     if (assist === "summary") return showSummary(result);
     if (text !== textField().value || mode !== composerMode())
       return showStatus(t("You changed the text meanwhile, so it was kept."));
-    replaced = text;
-    setText(result);
-    showStatus(t("Written by the AI. Check it before you send."), { undo: true });
+    offer(result);
   } catch ({ message }) {
     if (form.isConnected) showStatus("");
     showError(form, message);
@@ -48,6 +52,12 @@ async function ask({ assist, language = "" }) {
 document.addEventListener("click", ({ target }) => {
   const item = target.closest("[data-assist]");
   if (item) ask(item.dataset);
+  const proposed = target.closest("[data-proposed-reply]");
+  if (proposed) {
+    $("composer").querySelector("[name=as][value=reply]").click();
+    offer(proposed.dataset.proposedReply);
+    textField().focus();
+  }
   if (target.closest("#assistant-undo")) {
     setText(replaced);
     showStatus("");

@@ -1,0 +1,27 @@
+"""The rights that deciding a proposal needs: those of the same action by hand."""
+
+from commerce_agent.application.services.proposals.reviews import ProposalReview
+from commerce_agent.domain.entities.proposals.content import ProposalKind
+from commerce_agent.domain.entities.proposals.proposal import Proposal
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from gateway.domain.entities.api_key import Caller, Right, Scope
+
+
+def require_may_decide(caller: Caller, proposal: Proposal) -> None:
+    """Raise `ScopeMissing` unless the caller may dismiss the proposal."""
+    match proposal.content.kind:
+        case ProposalKind.ORDER:
+            caller.require(Scope.ORDERS_WRITE)
+        case ProposalKind.PAYMENT:
+            caller.require_may_collect(Right.TAKE_CASH)
+        case ProposalKind.REPLY:
+            caller.require(Scope.CONVERSATIONS_WRITE)
+
+
+def require_may_accept(caller: Caller, review: ProposalReview, method: ManualMethod | None) -> None:
+    """Raises `ScopeMissing`, `RightMissing`."""
+    require_may_decide(caller, review.proposal)
+    if review.sets_prices:
+        caller.require_right(Right.DISCOUNT)
+    if method is not None and not method.is_taken_at_counter:
+        caller.require(Scope.PAYMENTS_RECORD)

@@ -1,0 +1,161 @@
+"""``/console/proposals``: the orders and payments that wait to be recorded, and the decisions."""
+
+from functools import partial
+from typing import Annotated, Final
+from uuid import UUID
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.services.proposals.reviews import ProposalReview
+from commerce_agent.application.services.proposals.service import Acceptance, ProposalService
+from commerce_agent.application.services.tenants import TenantService
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedPayment
+from commerce_agent.domain.entities.proposals.proposal import ProposalWaits
+from commerce_agent.domain.value_objects.ids import ProposalId
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.domain.value_objects.tenants.role import Right
+from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
+from gateway.application.services.conversations.proposal_rights import (
+    require_may_accept,
+    require_may_decide,
+)
+from gateway.crm.dependencies import Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done
+from gateway.interface.console.orders.new_order import stock_errors
+from gateway.interface.console.orders.recording import (
+    RecordForm,
+    record_receipt,
+    render_record_dialog,
+    require_account,
+)
+from gateway.interface.console.proposals.cards import load_cards
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import _
+from gateway.interface.schemas.common import Cursor
+from gateway.wiring.container import SetupServices
+from shared.kernel import limits
+from shared.kernel.clock import utc_now
+
+router = console_router("/console/proposals", Scope.CONVERSATIONS_WRITE)
+
+_CHATS_PER_PAGE: Final = 10
+
+
+class AcceptForm(FormModel):
+    total: int | None = None
+    distinct_from: list[UUID] = []
+    method: ManualMethod | None = None
+    paid_into: str = Field(default="", max_length=limits.NAME)
+    notify: bool = False
+
+
+class EditedPaymentForm(RecordForm):
+    notify: bool = False
+
+
+@router.get("")
+async def proposals_page(
+    view: CurrentView,
+    queries: Service[SqlProposalQueries],
+    customers: Service[CustomerQueries],
+    setup: Service[SetupServices],
+    cursor: Cursor = None,
+) -> Response:
+    page = await queries.chats_with_work(view.tenant_id, limit=_CHATS_PER_PAGE, cursor=cursor)
+    chats = []
+    for conversation_id in () if view.region == "reading" else page.data:
+        if cards := await load_cards(view, conversation_id):
+            customer = await customers.get(view.tenant_id, cards[0].review.customer_id)
+            chats.append((conversation_id, customer, cards))
+    return await view.page(
+        "console/proposals/page.html",
+        page=page,
+        chats=chats,
+        reading=await queries.reading_state(view.tenant_id),
+        has_demo_model=(await setup.queries.demo_parts(view.tenant_id)).demo_model,
+    )
+
+
+@router.post("/switch")
+async def switch_proposals(
+    view: CurrentView, tenants: Service[TenantService], is_on: Annotated[bool, Form()] = False
+) -> Response:
+    view.require(Scope.TENANT_WRITE)
+    await tenants.switch_proposals(view.tenant_id, is_on=is_on)
+    return done(_("Proposals are switched on") if is_on else _("Proposals are switched off"))
+
+
+@router.post("/{proposal_id:uuid}/accept")
+async def accept_proposal(
+    view: CurrentView,
+    proposal_id: ProposalId,
+    form: Annotated[AcceptForm, Form()],
+    proposals: Service[ProposalService],
+) -> Response:
+    acceptance = Acceptance(
+        actor=view.caller.name,
+        authorize=partial(require_may_accept, view.caller),
+        member_id=view.caller.member_id,
+        expected_total=form.total,
+        distinct_from=form.distinct_from,
+        method=form.method,
+        paid_into=form.paid_into or None,
+        notify=form.notify,
+    )
+    with stock_errors():
+        proposal = await proposals.accept(view.tenant_id, proposal_id, acceptance)
+    messages = {
+        ProposalKind.ORDER: _("The order is recorded."),
+        ProposalKind.PAYMENT: _("The payment is recorded."),
+    }
+    return done(messages.get(proposal.content.kind, ""))
+
+
+@router.post("/{proposal_id:uuid}/dismiss")
+async def dismiss_proposal(
+    view: CurrentView,
+    proposal_id: ProposalId,
+    proposals: Service[ProposalService],
+    same_as: UUID | None = None,
+) -> Response:
+    require_may_decide(view.caller, await proposals.get(view.tenant_id, proposal_id))
+    await proposals.dismiss(view.tenant_id, proposal_id, same_as=same_as)
+    return done()
+
+
+@router.get("/{proposal_id:uuid}/payment")
+async def edit_payment_dialog(
+    view: CurrentView, proposal_id: ProposalId, proposals: Service[ProposalService]
+) -> Response:
+    view.caller.require_may_collect(Right.TAKE_CASH)
+    review = await proposals.review(view.tenant_id, proposal_id)
+    return await render_record_dialog(view, _order_to_pay(review), review.proposal)
+
+
+@router.post("/{proposal_id:uuid}/payment")
+async def record_edited_payment(
+    view: CurrentView,
+    proposal_id: ProposalId,
+    form: Annotated[EditedPaymentForm, Form()],
+    proposals: Service[ProposalService],
+) -> Response:
+    view.caller.require_may_collect(Right.TAKE_CASH)
+    review = await proposals.review(view.tenant_id, proposal_id)
+    order = _order_to_pay(review)
+    proposed = review.proposal.content
+    assert isinstance(proposed, ProposedPayment)
+    await require_account(view, form)
+    record = partial(proposals.record_edited, view.tenant_id, proposal_id, notify=form.notify)
+    paid_at = min(proposed.paid_at, utc_now())
+    return await record_receipt(view, form, [order], record=record, paid_at=paid_at)
+
+
+def _order_to_pay(review: ProposalReview) -> Order:
+    if review.books.order is None:
+        raise ProposalWaits
+    return review.books.order

@@ -1,0 +1,222 @@
+"""Routes for the orders, payments and replies that the agent proposes to staff."""
+
+from datetime import datetime
+from functools import partial
+from typing import Annotated, Self
+from uuid import UUID
+
+from fastapi import APIRouter, Depends
+from pydantic import Field
+
+from commerce_agent.application.services.proposals.orders import DifferenceKind
+from commerce_agent.application.services.proposals.reviews import ProposalReview
+from commerce_agent.application.services.proposals.service import Acceptance, ProposalService
+from commerce_agent.application.services.tenants import TenantService
+from commerce_agent.domain.entities.proposals.content import (
+    ProposalKind,
+    ProposedPayment,
+    ProposedReply,
+)
+from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.value_objects.ids import ProposalId
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
+from gateway.application.services.conversations.proposal_rights import (
+    require_may_accept,
+    require_may_decide,
+)
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import (
+    Cursor,
+    Limit,
+    MoneyAmount,
+    PageOf,
+    RequestBody,
+    ResponseBody,
+    from_attributes,
+    page_of,
+)
+from gateway.interface.schemas.money import MoneyInput
+from shared.kernel import limits
+from shared.kernel.ids import ConversationId, TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}", tags=["conversations"], route_class=ApiRoute
+)
+
+ChatReader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
+ChatWriter = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
+ShopReader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
+ShopWriter = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
+
+
+class ProposalLineResponse(ResponseBody):
+    label: str
+    quantity: int
+    unit_price: MoneyAmount
+
+
+class ProposalDifferenceResponse(ResponseBody):
+    """An amount from the chat beside the one from the shop's own prices."""
+
+    kind: DifferenceKind
+    name: str
+    said: MoneyAmount
+    computed: MoneyAmount
+
+
+class ProposalReviewResponse(ResponseBody):
+    """What accepting would record now."""
+
+    total: MoneyAmount | None
+    lines: list[ProposalLineResponse]
+    differences: list[ProposalDifferenceResponse]
+    similar_ids: list[UUID] = Field(description="Recorded orders or payments that may be the same.")
+    obstacle: str | None = Field(description="The code of the error that accepting would return.")
+
+    @classmethod
+    def of(cls, review: ProposalReview) -> Self:
+        return from_attributes(
+            cls,
+            review,
+            lines=review.order.lines if review.order else [],
+            similar_ids=[each.id for each in review.books.similar],
+            obstacle=review.obstacle.code if review.obstacle else None,
+        )
+
+
+class ProposalResponse(ResponseBody):
+    """An order, a payment or a reply that the agent has read in a chat."""
+
+    id: UUID = Field(description="An order that is made from it gets the same id.")
+    conversation_id: UUID
+    kind: ProposalKind
+    status: ProposalStatus
+    quoted_ids: list[UUID] = Field(description="The messages that it rests on.")
+    text: str | None = Field(description="A reply's text.")
+    order_id: UUID | None = Field(description="A payment's recorded or proposed order.")
+    method: ManualMethod | None = Field(description="A payment's method, if the chat names it.")
+    recorded_as: UUID | None = Field(description="Its payment, or an order with another id.")
+    review: ProposalReviewResponse | None = Field(description="Null once it is closed.")
+    created_at: datetime
+    decided_at: datetime | None
+
+    @classmethod
+    def of(cls, proposal: Proposal, review: ProposalReview | None = None) -> Self:
+        content = proposal.content
+        payment = content if isinstance(content, ProposedPayment) else None
+        return from_attributes(
+            cls,
+            proposal,
+            kind=content.kind,
+            text=content.text if isinstance(content, ProposedReply) else None,
+            order_id=payment.order_id if payment else None,
+            method=payment.method if payment else None,
+            review=ProposalReviewResponse.of(review) if review else None,
+        )
+
+
+class AcceptProposalBody(RequestBody):
+    expected_total: Annotated[int, Field(strict=True, ge=0, le=10**12), MoneyInput()] | None = (
+        Field(default=None, description="The `review.total` that was shown, in minor units.")
+    )
+    distinct_from: list[UUID] = Field(
+        default=[], description="The `review.similar_ids` that are something else."
+    )
+    method: ManualMethod | None = Field(default=None, description="For a payment that has none.")
+    paid_into: str | None = Field(
+        default=None, max_length=limits.NAME, description="A transfer's bank account."
+    )
+    notify: bool = Field(default=False, description="Send the customer the usual notifications.")
+
+
+class DismissProposalBody(RequestBody):
+    same_as: UUID | None = Field(
+        default=None, description="The one of `review.similar_ids` that stands for it."
+    )
+
+
+class ProposalSettingsBody(RequestBody):
+    enabled: bool
+
+
+@router.get("/proposals")
+async def list_proposals(
+    tenant: ChatReader,
+    caller: CurrentCaller,
+    queries: Service[SqlProposalQueries],
+    proposals: Service[ProposalService],
+    status: ProposalStatus = ProposalStatus.OPEN,
+    conversation_id: ConversationId | None = None,
+    limit: Limit = 20,
+    cursor: Cursor = None,
+) -> PageOf[ProposalResponse]:
+    """List proposals, oldest first. This also needs `orders:read`."""
+    caller.require(Scope.ORDERS_READ)
+    page = await queries.list(
+        tenant, status=status, conversation_id=conversation_id, limit=limit, cursor=cursor
+    )
+    reviews = {
+        review.proposal.id: review
+        for chat in {proposal.conversation_id for proposal in page.data if proposal.is_open}
+        for review in await proposals.reviews.of_chat(tenant, chat)
+    }
+    return page_of(page, lambda proposal: ProposalResponse.of(proposal, reviews.get(proposal.id)))
+
+
+@router.post("/proposals/{proposal_id}/accept", responses=errors(409))
+async def accept_proposal(
+    proposal_id: ProposalId,
+    body: AcceptProposalBody,
+    tenant: ChatWriter,
+    caller: CurrentCaller,
+    proposals: Service[ProposalService],
+) -> ProposalResponse:
+    """Place the order, record the payment or send the reply. This also needs that action's scope.
+
+    Returns 409 `proposal_outdated`, `proposal_decided`, `proposal_recorded`, `proposal_waits`,
+    `proposal_total_changed` or `possible_duplicate`, and the errors of that action.
+    """
+    acceptance = body.build(
+        Acceptance,
+        actor=caller.name,
+        member_id=caller.member_id,
+        authorize=partial(require_may_accept, caller),
+    )
+    return ProposalResponse.of(await proposals.accept(tenant, proposal_id, acceptance))
+
+
+@router.post("/proposals/{proposal_id}/dismiss", responses=errors(409))
+async def dismiss_proposal(
+    proposal_id: ProposalId,
+    body: DismissProposalBody,
+    tenant: ChatWriter,
+    caller: CurrentCaller,
+    proposals: Service[ProposalService],
+) -> ProposalResponse:
+    """Close a proposal without recording it.
+
+    An order's proposed payments end with it, or go to the order `same_as`.
+    """
+    require_may_decide(caller, await proposals.get(tenant, proposal_id))
+    return ProposalResponse.of(await proposals.dismiss(tenant, proposal_id, same_as=body.same_as))
+
+
+@router.get("/proposal-settings")
+async def get_proposal_settings(
+    tenant: ShopReader, tenants: Service[TenantService]
+) -> ProposalSettingsBody:
+    """Get whether the agent makes proposals."""
+    return ProposalSettingsBody(enabled=not (await tenants.get(tenant)).proposals_off)
+
+
+@router.put("/proposal-settings")
+async def set_proposal_settings(
+    body: ProposalSettingsBody, tenant: ShopWriter, tenants: Service[TenantService]
+) -> ProposalSettingsBody:
+    """Switch proposals on or off. The open ones stay."""
+    await tenants.switch_proposals(tenant, is_on=body.enabled)
+    return body
