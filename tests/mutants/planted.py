@@ -13,6 +13,7 @@ from tests.mutants.money.expense_mutants import EXPENSES
 from tests.mutants.money.payment_mutants import MONEY
 from tests.mutants.money.payout_mutants import PAYOUTS
 from tests.mutants.money.pricing_mutants import PRICING
+from tests.mutants.money.proposal_mutants import PROPOSALS
 from tests.mutants.money.receipt_mutants import RECEIPTS
 from tests.mutants.money.refund_mutants import REFUNDS
 from tests.mutants.money.report_mutants import PROFIT
@@ -51,6 +52,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Profit", PROFIT),
     ("Delivery", SHIPPING),
     ("Custom tools", CUSTOM_TOOLS),
+    ("Proposals", PROPOSALS),
     ("Retention", RETENTION),
     ("Between tenants", TENANCY),
     ("Webhooks and other input", DOORS),

@@ -195,7 +195,7 @@ TABLES = (
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
     "knowledge_entries", "knowledge_passages", "knowledge_questions", "reply_corrections",
-    "ai_tests", "ai_test_runs", "bank_lines",
+    "ai_tests", "ai_test_runs", "bank_lines", "proposals",
     "participants", "drafts", "follow_ups", "webhook_endpoints", "lost_sales",
     "broadcasts", "broadcast_recipients", "whatsapp_templates", "unmatched_proofs",
 )  # fmt: skip
@@ -270,6 +270,11 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         " price AS (INSERT INTO price_list_prices VALUES ($1, $2, $3, 1))"
         " INSERT INTO price_list_customers VALUES ($1, $4, $2)",
         *(shop.id, ids["price_list"], ids["variant"], ids["customer"]),
+    )
+    ids["proposal"] = str(new_id())
+    await gateway_db.execute(
+        "INSERT INTO proposals VALUES ($1, $2, $3, 'reply', 'open', $4, '{}')",
+        *(shop.id, ids["proposal"], ids["conversation"], '{"text": "rahasia"}'),
     )
     ids["follow_up"] = str(new_id())
     await gateway_db.execute(

@@ -1,6 +1,7 @@
 """A shop in which a test causes each kind of open work, through the services that cause it."""
 
 import re
+from datetime import timedelta
 from functools import partial
 from uuid import UUID
 
@@ -17,6 +18,8 @@ from commerce_agent.application.services.returns.return_service import ReturnSer
 from commerce_agent.application.services.shipments import problems
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.order_return import ReturnReason
+from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
+from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.entities.shipment import Shipment, ShipmentProblem
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, RateProvider
 from commerce_agent.domain.services.payments.rules import PaymentIssue
@@ -129,6 +132,26 @@ class WorkShop(PackingShop):
             placed.open_payment_question(at=await uow.now())
             await uow.commit()
         return order
+
+    async def propose(self, chat, content, quoted_ids=()):
+        async with self.uow(self.shop.id) as uow:
+            proposal = Proposal.create(
+                tenant_id=self.shop.id,
+                conversation_id=chat.id,
+                content=content,
+                quoted_ids=quoted_ids,
+                at=await uow.now(),
+            )
+            uow.proposals.add(proposal)
+            await uow.commit()
+        return proposal.id
+
+    async def proposed_order(self, chat=None, *, quantity=2, price=None, quoted_ids=(), **fields):
+        ids = {name: UUID(value) for name, value in self._items["GAMIS-M"].items()}
+        line = ProposedLine(name="Gamis M", quantity=quantity, agreed_price=price, **ids)
+        fields = {"delivery": PICK_UP, "agreed_at": utc_now() - timedelta(hours=2)} | fields
+        content = ProposedOrder(lines=(line,), **fields)
+        return await self.propose(chat or await self.chat(), content, quoted_ids)
 
     async def ticket(self):
         chat = await self.chat()

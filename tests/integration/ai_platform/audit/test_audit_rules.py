@@ -23,6 +23,7 @@ from tests.integration.ai_platform.audit.plants import messages as messages
 from tests.integration.ai_platform.audit.plants import orders as orders
 from tests.integration.ai_platform.audit.plants import payment_methods as payment_methods
 from tests.integration.ai_platform.audit.plants import payments as payments
+from tests.integration.ai_platform.audit.plants import proposals as proposals
 from tests.integration.ai_platform.audit.plants import returns as returns
 from tests.integration.ai_platform.audit.plants import sends as sends
 from tests.integration.ai_platform.audit.plants import shipments as shipments

@@ -22,6 +22,7 @@ COLUMNS = {
     "message_anomalies": "reason",
     "message_charges": "pricing",
     "messages": "content_type",
+    "proposals": "kind status",
     "notes": "author",
     "order_lines": "price_kind sku options",
     "orders": "number currency charges included_charges refunds replaces_number shown_digest"

@@ -153,6 +153,9 @@ class Shop:
         await self.new("notes", author="Ani", body=word, **here)
         await self.add("drafts", member_id=self.member, body=word, **here)
         await self.new("knowledge_questions", question=word, topic=word, **here)
+        await self.new(
+            "proposals", kind="reply", status="open", content={"text": word}, quoted_ids=(), **here
+        )
         await self.new("lost_sales", at=now, reason="other", item=word, basket=0, **here)
         test = {"messages": (word,), "expected": said, "baseline": said, "is_starter": False}
         test_id = await self.new("ai_tests", is_deleted=False, **test, **here)

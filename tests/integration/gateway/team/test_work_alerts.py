@@ -126,3 +126,23 @@ async def test_a_payout_alerts_once_when_it_becomes_late_in_an_idle_shop(platfor
         await platform.pass_time(hours=hours)
         await platform.work()
         assert owner.titles[earlier:] == alerts
+
+
+@pytest.mark.parametrize(("quiet_from", "hour"), [("21:00", 20), ("19:00", 18)])
+async def test_proposals_alert_once_each_evening(platform, work, quiet_from, hour):
+    owner = await a_browser(platform, work.shop, "owner")
+    await work.must("PUT", "/selling", {"quiet_hours": {"begins": quiet_from}})
+    local = await work.db.fetchval("SELECT platform_now() AT TIME ZONE 'Asia/Jakarta'")
+    await platform.pass_time(seconds=(local.replace(hour=hour - 1, minute=10) - local).seconds)
+
+    async def titles_after(hours):
+        await work.proposed_order()
+        await platform.work()
+        await platform.pass_time(hours=hours)
+        await platform.work()
+        return owner.titles
+
+    assert await titles_after(0.5) == []
+    assert await titles_after(0.5) == ["Sales to record (2)"]
+    assert await titles_after(12) == ["Sales to record (2)"]
+    assert await titles_after(12) == ["Sales to record (2)", "Sales to record (4)"]

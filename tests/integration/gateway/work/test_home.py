@@ -37,6 +37,7 @@ async def cause_everything(work):
     await work.payment_question()
     await work.failed_booking()
     await work.transfer()
+    await work.proposed_order()
     await work.late_payout()
     await work.placed(method="cash")
     await work.paid(("KEBAYA-M", 1))
@@ -60,7 +61,7 @@ async def test_badges_and_tabs_agree_with_home_for_each_member(http, work, owner
 
     each_once = {kind.english.title: 1 for kind in KINDS}
     assert await home() == each_once | {"Parcels to pack": 2}
-    assert await badges(owner) == {"inbox": 5, "orders": 1, "tickets": 2}
+    assert await badges(owner) == {"inbox": 5, "orders": 1, "tickets": 2, "proposals": 1}
     tab = await work.must("GET", "/conversations?view=needs_person")
     assert [chat["needs_person"] for chat in tab["data"]] == [True] * 5
     assert set(await home(packer)) == {
@@ -68,7 +69,7 @@ async def test_badges_and_tabs_agree_with_home_for_each_member(http, work, owner
         "Failed courier bookings",
     }
     assert await badges(packer) == {}
-    assert await badges(limited) == {"inbox": 0, "tickets": 1}
+    assert await badges(limited) == {"inbox": 0, "proposals": 0, "tickets": 1}
 
 
 async def test_a_promised_answer_waits_and_is_not_solved_until_staff_give_it(work, home):

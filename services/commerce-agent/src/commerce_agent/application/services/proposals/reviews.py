@@ -140,7 +140,7 @@ def _review_payment(
     review: ProposalReview, proposed: ProposedPayment, earlier: Sequence[ProposalReview]
 ) -> ProposalReview:
     """Work out a payment's amount, as if the chat's ``earlier`` proposals were accepted."""
-    sale = next((each for each in earlier if each.proposal.id == proposed.order_id), None)
+    sale = next((each for each in earlier if each.proposal.sets_total_of(proposed.order_id)), None)
     order = sale.order if sale else review.books.order
     if order is None:
         return replace(

@@ -6,7 +6,11 @@ from enum import StrEnum
 from typing import Self
 from uuid import UUID
 
-from commerce_agent.domain.entities.proposals.content import ProposalContent, ProposedPayment
+from commerce_agent.domain.entities.proposals.content import (
+    ProposalContent,
+    ProposedOrder,
+    ProposedPayment,
+)
 from commerce_agent.domain.events.proposal_events import (
     ProposalClosed,
     ProposalCreated,
@@ -111,6 +115,11 @@ class Proposal(Aggregate):
     @property
     def is_open(self) -> bool:
         return self.status is ProposalStatus.OPEN
+
+    def sets_total_of(self, order_id: UUID) -> bool:
+        """Check for a proposed order that has this id, or that changes this order."""
+        content = self.content
+        return isinstance(content, ProposedOrder) and order_id in (self.id, content.replaces)
 
     def pays(self, order_id: UUID) -> bool:
         """Check for a payment of this recorded or proposed order."""

@@ -1,7 +1,7 @@
 """The rights that deciding a proposal needs: those of the same action by hand."""
 
 from commerce_agent.application.services.proposals.reviews import ProposalReview
-from commerce_agent.domain.entities.proposals.content import ProposalKind
+from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.domain.entities.api_key import Caller, Right, Scope
@@ -23,5 +23,9 @@ def require_may_accept(caller: Caller, review: ProposalReview, method: ManualMet
     require_may_decide(caller, review.proposal)
     if review.sets_prices:
         caller.require_right(Right.DISCOUNT)
-    if method is not None and not method.is_taken_at_counter:
+    content = review.proposal.content
+    gives_credit = isinstance(content, ProposedOrder) and (
+        content.on_credit or content.is_handed_over
+    )
+    if gives_credit or (method is not None and not method.is_taken_at_counter):
         caller.require(Scope.PAYMENTS_RECORD)

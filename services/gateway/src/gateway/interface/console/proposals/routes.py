@@ -8,6 +8,7 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.reviews import ProposalReview
 from commerce_agent.application.services.proposals.service import Acceptance, ProposalService
 from commerce_agent.application.services.tenants import TenantService
@@ -40,6 +41,7 @@ from gateway.interface.schemas.common import Cursor
 from gateway.wiring.container import SetupServices
 from shared.kernel import limits
 from shared.kernel.clock import utc_now
+from shared.kernel.ids import ConversationId
 
 router = console_router("/console/proposals", Scope.CONVERSATIONS_WRITE)
 
@@ -79,6 +81,16 @@ async def proposals_page(
         reading=await queries.reading_state(view.tenant_id),
         has_demo_model=(await setup.queries.demo_parts(view.tenant_id)).demo_model,
     )
+
+
+@router.post("/read")
+async def read_now(
+    view: CurrentView,
+    readings: Service[ReadingRequests],
+    conversation: ConversationId | None = None,
+) -> Response:
+    await readings.read_now(view.tenant_id, conversation)
+    return done(_("The AI is reading."))
 
 
 @router.post("/switch")

@@ -1,0 +1,20 @@
+"""Audit rules for proposals."""
+
+from ai_platform.audit.rules import Rule
+
+RULES = (
+    Rule(
+        name="proposal-record-mismatch",
+        promise="A proposal has its own order or receipt exactly if staff accepted or edited it.",
+        query="""
+            SELECT p.tenant_id, ARRAY['proposal:' || p.id] AS ids,
+                   p.status || ' ' || p.kind AS detail
+            FROM proposals p
+            LEFT JOIN orders o ON o.tenant_id = p.tenant_id AND o.id = p.id
+            LEFT JOIN payments r ON r.tenant_id = p.tenant_id AND r.id = p.recorded_as
+                 AND p.status <> 'recorded_elsewhere'
+            WHERE p.tenant_id = ANY(:tenants) AND p.kind <> 'reply'
+              AND (p.status IN ('accepted', 'edited')) <> (coalesce(o.id, r.id) IS NOT NULL)
+            """,
+    ),
+)
