@@ -1,7 +1,7 @@
 """Merges two customers who are one person. Callers commit."""
 
 from commerce_agent.application.services.customers.private_contacts import close_private_chats
-from commerce_agent.application.tasks import turn_task
+from commerce_agent.application.tasks import reading_task, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
@@ -45,6 +45,9 @@ async def _merge_conversations(uow: UnitOfWork, target: Conversation, source: Co
     pending_events = await uow.conversations.merge(source=source, target=target)
     if target.owner is Owner.AI and target.first_unanswered_at is not None:
         await uow.tx.enqueue(turn_task(target.id))
+    if source.reading_due_at is not None:
+        target.await_reading(at=source.reading_due_at)
+        await uow.tx.enqueue(reading_task(target.id, target.reading_due_at))
     merged = ConversationsMerged(
         tenant_id=uow.tx.tenant_id,
         conversation_id=target.id,

@@ -246,6 +246,7 @@ def _after(reading: Reading, chat: ChatToRead) -> Iterator[Proposal]:
     kept = [proposal for proposal in _open(chat) if proposal.id not in reading.withdrawn]
     proposals = [*kept, *reading.proposals]
     known_ids = {proposal.id for proposal in proposals} | {order.id for order in chat.orders}
+    known_ids |= {proposal.id for proposal in chat.proposals if proposal.recorded_as}
     for proposal in proposals:
         content = proposal.content
         if not isinstance(content, ProposedPayment) or content.order_id in known_ids:
