@@ -48,6 +48,15 @@ async def test_ordinary_trade_is_safe(store, blockers):
     assert await blockers() == set()
 
 
+async def test_a_silent_order_blocks_until_its_messages_are_on(store, blockers):
+    path = f"/orders/{(await store.placed())['id']}/silence"
+    await store.must("PUT", path, {"is_silent": True})
+    assert await blockers("0154") == {"Silent orders in progress"}
+
+    await store.must("PUT", path, {"is_silent": False})
+    assert await blockers("0154") == set()
+
+
 async def test_an_exchange_blocks_while_it_is_approved(store, blockers):
     exchange = await store.came_back(await delivered(store), "GAMIS-L")
     assert await blockers() == {"Approved exchanges"}

@@ -24,6 +24,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, JSONB, JSONPATH
 
 from commerce_agent.domain.entities.conversation import ASSISTED
 from commerce_agent.domain.services.delivery.regions import official_regions
+from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
 from commerce_agent.infrastructure.persistence.bank_lines.tables import bank_lines
 from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcasts
 from commerce_agent.infrastructure.persistence.orders.tables import order_lines, orders
@@ -44,7 +45,7 @@ OLDEST_TESTED: Final = "0109"
 SAFE_REVISIONS: Final = frozenset(
     """0112 0115 0118 0119 0120 0122 0123 0125 0126 0127 0128 0129 0130 0131 0132 0133
     0134 0135 0137 0139 0140 0141 0142 0143 0146 0148 0150 0151 0152 0153 0154
-    0155 0156 0157 0159 0160 0161 0163 0164""".split()  # noqa: SIM905
+    0155 0156 0157 0159 0160 0161 0164""".split()  # noqa: SIM905
 )
 """An older release ignores and keeps what these add."""
 
@@ -165,4 +166,7 @@ BLOCKERS: Final = (
             (orders.c.status == "draft") & (_has(orders.c.adjustments, "$.credit")
             | _has(orders.c.deal, '$ ? (@.status == "waiting").terms.pay_on')),
             "Place or cancel them."),
+    Blocker("0163", "Silent orders in progress", "send their customers messages",
+            orders.c.is_silent & orders.c.status.in_(IN_PROGRESS_STATUSES),
+            "Complete or cancel them, or switch their messages on."),
 )  # fmt: skip

@@ -256,6 +256,15 @@ class Confirmation(RequestBody):
         return Recap(self.recap)
 
 
+def chosen_notify(body: RequestBody) -> bool | None:
+    """Return ``notify`` if the request names it. Its default does not apply to a silent order."""
+    return body.model_dump(include={"notify"}, exclude_unset=True).get("notify")
+
+
+class OrderSilence(RequestBody):
+    is_silent: bool
+
+
 class Cancellation(RequestBody):
     reason: str = Field(default="", max_length=limits.ORDER_REASON)
     notify: bool = Field(default=True, description="Tell the customer. `reason` is never sent.")
@@ -483,6 +492,12 @@ class OrderResponse(ResponseBody):
     expires_at: datetime | None = Field(description="When the stock reservation expires if unpaid.")
     called_off: CancellationResponse | None = Field(
         description="A cancellation requested while a payment may have been in progress."
+    )
+    is_recorded: bool = Field(
+        default=False, description="Staff agreed the sale themselves, so it does not expire."
+    )
+    is_silent: bool = Field(
+        default=False, description="The customer gets only the messages that staff ask for."
     )
     confirmed_at: datetime | None
     created_at: datetime

@@ -203,7 +203,7 @@ class BankLineService:
         *,
         actor: str,
         reason: str = "",
-        notify: bool = True,
+        notify: bool | None = None,
     ) -> BankLine:
         """Make a line unexplained, and reverse what was booked from it.
 
@@ -283,7 +283,7 @@ class BankLineService:
 
 
 async def _release_line(
-    uow: UnitOfWork, seen: BankLine, *, actor: str, reason: str, notify: bool
+    uow: UnitOfWork, seen: BankLine, *, actor: str, reason: str, notify: bool | None
 ) -> BankLine:
     """Unlink a line that is still as it was seen, and reverse the receipts booked from it."""
     line = await uow.bank_lines.get(seen.id)

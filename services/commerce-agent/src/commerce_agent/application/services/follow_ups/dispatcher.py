@@ -190,6 +190,8 @@ async def _advance(uow: UnitOfWork, conversation: Conversation, follow_up: Follo
         follow_up.wait_for_stock(at=at)
     elif obstacle is not None:
         follow_up.skip(obstacle, at=at)
+    elif follow_up.order_id and not (await uow.orders.get(follow_up.order_id)).notifies():
+        follow_up.skip(SkipReason.SWITCHED_OFF, at=at)
     elif at - follow_up.due_at > _MAX_LATENESS:
         follow_up.skip(SkipReason.TOO_LATE, at=at)
     elif (earliest := await _earliest_time(uow, tenant, follow_up, at)) > at:

@@ -27,7 +27,9 @@ async def plan_basket_reminder(uow: UnitOfWork, event: OrderLineSet) -> None:
 
 
 async def plan_order_rating(uow: UnitOfWork, event: OrderDelivered) -> None:
-    if not event.at_counter and await _is_enabled(uow, event, FollowUpKind.ORDER_RATING):
+    if event.at_counter or not await _is_enabled(uow, event, FollowUpKind.ORDER_RATING):
+        return
+    if (await uow.orders.get(event.order_id)).notifies():
         await _plan_for_order(uow, FollowUpKind.ORDER_RATING, event)
 
 

@@ -60,7 +60,7 @@ class CashOrderService:
         *,
         actor: str,
         reason: str = "",
-        notify: bool = True,
+        notify: bool | None = None,
         keep_deposit: bool = False,
         restock: bool = True,
     ) -> Order:
@@ -78,7 +78,11 @@ class CashOrderService:
             order = await uow.orders.get(order_id)
             at = await uow.now()
             request = CancellationRequest(
-                actor=actor, reason=reason, at=at, notify=notify, keep_deposit=keep_deposit
+                actor=actor,
+                reason=reason,
+                at=at,
+                notify=order.notifies(notify),
+                keep_deposit=keep_deposit,
             )
             await take_back_order(uow, order, request, restock=restock)
             await uow.commit()

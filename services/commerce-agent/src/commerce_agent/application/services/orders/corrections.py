@@ -73,7 +73,7 @@ class Correction:
     actor: str
     expected_total: int | None = None
     expected_version: int | None = None
-    notify: bool = True
+    notify: bool | None = None
     allows_exceptions: bool = False
     """Lead times and the delivery area give warnings instead of errors."""
 
@@ -177,7 +177,7 @@ class CorrectionService:
                 order.approve_request()
                 await resolve_request_ticket(uow, order, actor=wanted.actor, at=at)
             money = Money(surplus, order.currency)
-            if wanted.notify and (changed or is_answer):
+            if order.notifies(wanted.notify) and (changed or is_answer):
                 lapsed = lapsed_discount(before, order)
                 await uow.tx.enqueue(correction_task(order.id, money, lapsed))
             if not is_trial:

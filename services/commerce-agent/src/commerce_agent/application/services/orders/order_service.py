@@ -458,7 +458,7 @@ class OrderService:
         expected_version: int | None = None,
         effect: Effect[Order] | None = None,
         check: Callable[[Order], None] | None = None,
-        notify: bool = True,
+        notify: bool | None = None,
         keep_deposit: bool = False,
     ) -> Order:
         """Cancel the order and release its stock.
@@ -476,9 +476,9 @@ class OrderService:
             OrderNotFound, VersionConflict, BadText: nothing is changed.
             IllegalOrderTransition: the order is paid or finished.
         """
-        notify = notify and actor != CUSTOMER
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
+            notify = order.notifies(notify) and actor != CUSTOMER
             expect_version(order.version, expected_version)
             if check is not None:
                 check(order)
@@ -517,6 +517,15 @@ class OrderService:
                 request = replace(order.called_off, notify=notify, keep_deposit=keep_deposit)
                 await cancel_order(uow, order, request, at=await uow.now())
             await uow.commit(journal_step_for(effect, order))
+        return order
+
+    async def set_silent(self, tenant_id: TenantId, order_id: OrderId, is_silent: bool) -> Order:
+        """Stop or start the order's messages. Earlier ones stay unsent. Raises `OrderNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            order = await uow.orders.get(order_id)
+            order.set_silent(is_silent)
+            await process_rest(uow, order, at=await uow.now())
+            await uow.commit()
         return order
 
     async def prepare(self, tenant_id: TenantId, order_id: OrderId) -> Order:

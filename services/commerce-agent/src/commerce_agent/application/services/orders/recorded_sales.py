@@ -61,7 +61,7 @@ async def show_recorded_sale(
         if shown.payment_method is order.payment_method:
             terms = shown.terms
 
-    if shown and shown.delivery and _parcel(shown) == _parcel(order):
+    if shown and shown.delivery and _has_same_parcel(order, shown):
         routed = shown.delivery
         shipping = shown.terms
     else:
@@ -83,12 +83,18 @@ async def show_recorded_sale(
     order.show(rule, at=at, terms=terms)
 
 
-def _parcel(order: Order) -> tuple[object, ...]:
-    """Return what the shipping fee depends on."""
-    assert order.delivery is not None
-    goods = {(line.id, line.quantity) for line in order.lines}
-    quote = order.delivery.quote
-    return goods, order.delivery.method, order.delivery.address, quote and quote.code
+def _has_same_parcel(order: Order, basket: Order) -> bool:
+    """Compare what the shipping fee depends on."""
+    new = order.delivery
+    old = basket.delivery
+    if new is None or old is None or (new.method, new.address) != (old.method, old.address):
+        return False
+    if new.quote and old.quote and new.quote.code != old.quote.code:
+        return False
+    return all(
+        order.units_of(line.variant_id) == basket.units_of(line.variant_id)
+        for line in (*order.lines, *basket.lines)
+    )
 
 
 async def _usual_shipping(

@@ -27,19 +27,21 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.customer import require_real_customer
 from commerce_agent.domain.entities.order import MAX_QUANTITY, BadOrder, Order, RecapOutdated
 from commerce_agent.domain.entities.orders.errors import OrderNotFound
+from commerce_agent.domain.services.ai_modes import chat_mode
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, agreed_on
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.orders.agreed_prices import agree_prices
 from commerce_agent.domain.services.orders.changes import link_change, require_changeable
 from commerce_agent.domain.services.payments.rules import for_delivery
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.deposits import BadDeposit, DepositRule
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
 from commerce_agent.domain.value_objects.orders.deals import DealWaiting
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import StaffDiscount, StaffShippingFee
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import ConversationId, TenantId
 
 __all__ = ["NewOrder", "OrderItem", "StaffOrderService"]
 
@@ -87,6 +89,14 @@ class StaffOrderService:
 
     uow: UnitOfWorkFactory
     rng: random.Random = field(default_factory=random.Random)
+
+    async def starts_silent(self, tenant_id: TenantId, conversation_id: ConversationId) -> bool:
+        """Check whether the AI only assists in a chat, so that staff write all messages."""
+        async with self.uow(tenant_id) as uow:
+            conversation = await uow.conversations.get(conversation_id)
+            channel = await uow.channels.get(conversation.channel_id)
+            customer = await uow.customers.get(conversation.customer_id)
+        return conversation.is_assisted or chat_mode(channel, customer) is AiMode.ASSIST
 
     async def quote(
         self, tenant_id: TenantId, new: NewOrder, *, warnings: Warnings | None = None
@@ -257,9 +267,8 @@ async def _fill(
     order.set_delivery(new.delivery)
     order.set_note(new.note)
     await _adjust(uow, order, new)
-    order.set_payment_method(new.payment_method)
+    order.set_payment_method(_payment_method(new, (agreed_basket or order).payment_method))
     if new.recorded:
-        order.set_payment_method(_agreed_method(new, agreed_basket))
         await show_recorded_sale(uow, order, new.recorded, at=at, warnings=warnings)
     elif new.at_counter:
         await show_counter_sale(uow, order, at=at)
@@ -292,14 +301,13 @@ async def _add_items(
     agree_prices(order, named, await products_in(uow, order))
 
 
-def _agreed_method(new: NewOrder, basket: Order | None) -> PaymentMethod | None:
-    """Return a recorded sale's method. No courier collects for goods that the customer has."""
-    if new.at_counter:
+def _payment_method(new: NewOrder, earlier: PaymentMethod | None) -> PaymentMethod | None:
+    """Return the method. A recorded sale that names none has its basket's or its original's."""
+    if new.at_counter or not new.recorded:
         return new.payment_method
-    shown = basket.payment_method if basket else None
-    method = for_delivery(new.payment_method or shown, new.delivery)
-    if new.is_handed_over and method is PaymentMethod.COD and shown is not PaymentMethod.COD:
-        return PaymentMethod.CASH
+    method = for_delivery(new.payment_method or earlier, new.delivery)
+    if new.is_handed_over and method is PaymentMethod.COD and earlier is not PaymentMethod.COD:
+        return PaymentMethod.CASH  # no courier collects for goods that the customer has
     return method
 
 

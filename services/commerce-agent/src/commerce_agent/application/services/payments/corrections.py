@@ -97,7 +97,7 @@ async def find_reversible(
 
 
 async def reverse_receipt(
-    uow: UnitOfWork, payment: Payment, *, reason: str, actor: str, notify: bool
+    uow: UnitOfWork, payment: Payment, *, reason: str, actor: str, notify: bool | None
 ) -> None:
     """Take a receipt's money out of the books, and reopen the orders that it paid.
 
@@ -128,9 +128,9 @@ async def reverse_receipt(
         if order.is_sent_cod and shows_delivery(order, await uow.returns.of_order(order.id)):
             order.deliver(at=at)
 
-    if notify:
-        losses = +gross if applied else {payment.order_id: balance.left}
-        for order_id, lost in losses.items():
+    losses = +gross if applied else {payment.order_id: balance.left}
+    for order_id, lost in losses.items():
+        if (await uow.orders.get(order_id)).notifies(notify):
             await uow.tx.enqueue(reversal_task(order_id, payment.id, Money(lost, balance.currency)))
 
 

@@ -209,7 +209,7 @@ class ManualPaymentService:
         reason: str,
         actor: str,
         payment_id: PaymentId | None = None,
-        notify: bool = True,
+        notify: bool | None = None,
     ) -> Payment:
         """Take back a payment that was recorded by mistake. Its orders wait for the money again.
 

@@ -248,7 +248,11 @@ async def undo_line(
     view: CurrentView, line: Line, form: Annotated[UndoForm, Form()], lines: Lines
 ) -> Response:
     await lines.undo(
-        view.tenant_id, line.id, actor=view.caller.name, reason=form.reason, notify=form.notify
+        view.tenant_id,
+        line.id,
+        actor=view.caller.name,
+        reason=form.reason,
+        notify=None if form.notify else False,  # the box starts ticked, also for a silent order
     )
     return done(_("Undone. The line is not in the books."))
 

@@ -6,10 +6,11 @@ from fastapi import Form
 from pydantic import Field
 from starlette.responses import Response
 
+from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import get_outreach
+from gateway.crm.dependencies import Service, get_outreach
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -90,6 +91,16 @@ async def cancel(
     if order.status.is_final:
         return done(_("The order is cancelled."))
     return done(_("The order will be cancelled once it is certain that it was not paid."))
+
+
+@router.post("/silence")
+async def set_silence(
+    view: CurrentView, order_id: OrderId, is_silent: bool, orders: Service[OrderService]
+) -> Response:
+    await orders.set_silent(view.tenant_id, order_id, is_silent)
+    if is_silent:
+        return done(_("The customer gets no messages about this order."))
+    return done(_("From now on, the customer gets messages about this order."))
 
 
 @router.post("/payment-link")

@@ -20,7 +20,7 @@ from shared.kernel.clock import utc_now
 
 router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)
 
-_DUE_TIME: Final = time(12)
+DUE_TIME: Final = time(12)
 
 
 class CollectLaterForm(FormModel):
@@ -60,7 +60,7 @@ async def collect_later(
     deposits: Service[DepositService],
 ) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    due_at = datetime.combine(form.due_at, _DUE_TIME, view.zone)
+    due_at = datetime.combine(form.due_at, DUE_TIME, view.zone)
     with errors_on("due_at", BadDueDate):
         await deposits.collect_later(
             view.tenant_id, order_id, actor=view.caller.name, due_at=due_at

@@ -12,8 +12,9 @@ from starlette.responses import Response
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.order_terms import Item
-from commerce_agent.application.services.orders.staff_orders import OrderItem
+from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
 from commerce_agent.domain.entities.order import Order, OrderLine, RecapOutdated
+from commerce_agent.domain.entities.proposals.proposal import ProposalNotFound
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.orders.changes import is_changeable, require_changeable
 from commerce_agent.domain.services.pricing import LocationNeeded
@@ -24,6 +25,7 @@ from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     OrderId,
     ProductId,
+    ProposalId,
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -49,12 +51,18 @@ from gateway.interface.console.orders.order_start import (
     repeat_lines,
     starting_form,
 )
+from gateway.interface.console.orders.proposal_start import (
+    EditedProposal,
+    get_proposed_order,
+    proposal_form,
+)
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ConversationId
+from shared.persistence.unit_of_work import all_or_nothing
 
 router = console_router("/console/orders/new", Scope.ORDERS_WRITE)
 
@@ -113,11 +121,12 @@ async def new_order_page(
     entered: str = "",
     customer_search: Search = "",
     sold: OrderId | None = None,
+    proposal: ProposalId | None = None,
 ) -> Response:
     """Show the order form. Without a customer, it makes a sale at the counter.
 
-    It starts from the order to change or repeat, from what was ``entered`` for another customer,
-    or else from the customer's basket. ``sold`` is the sale that was just made.
+    It starts from a proposal, the order to change or repeat, what was ``entered`` for another
+    customer, or else the customer's basket. ``sold`` is the sale that was just made.
     """
     tenant_id = view.tenant_id
     replaced = await _order_to_change(view, replaces)
@@ -125,19 +134,30 @@ async def new_order_page(
     if earlier := replaced or repeated:
         customer = earlier.customer_id
         conversation = None
+    edited = await get_proposed_order(view, proposal) if proposal else None
+    if edited:
+        conversation = edited.proposal.conversation_id
     if conversation is not None:
         customer = (await view.conversation_queries.get(tenant_id, conversation)).customer_id
     customer = customer or WALK_IN
     buyer = None if customer == WALK_IN else await view.customer_queries.get(tenant_id, customer)
-    opening = await _opening(view, customer, replaced=replaced, repeated=repeated, entered=entered)
+    if edited:
+        opening = await _proposal_opening(view, edited)
+    else:
+        opening = await _opening(
+            view, customer, replaced=replaced, repeated=repeated, entered=entered
+        )
 
     if buyer and not conversation:
         conversation = await view.order_overviews.latest_chat(tenant_id, customer)
+    if conversation and not (edited or opening.replaced):
+        opening.form.starts_silent = await view.staff_orders.starts_silent(tenant_id, conversation)
     customers = await view.customer_queries.list(
         tenant_id, limit=_MAX_CUSTOMERS, search=customer_search, include_tests=False
     )
     response = await view.page(
         "console/orders/new.html",
+        edited=edited,
         replaced=opening.replaced,
         unavailable=opening.unavailable,
         sold=await _find_order(view, sold),
@@ -181,10 +201,18 @@ async def _opening(
     shipping = (await view.tenants.selling(view.tenant_id)).shipping
     payment = await view.payment_settings.get(view.tenant_id)
 
-    form = await starting_form(view, customer_id, source, may_pick_up=shipping.pick_up)
-    form.replaces = replaced.id if replaced else None
+    delivery = source.delivery if source else None
+    form = await starting_form(view, customer_id, delivery, may_pick_up=shipping.pick_up)
+    if replaced:
+        form.replaces = replaced.id
+        form.is_recorded = replaced.is_recorded
+        form.starts_silent = replaced.is_silent
+    if basket and source is basket and basket.shown:
+        form.basket = basket.id
     form.drops_basket = bool(basket and basket.lines and source is not basket and not replaced)
-    if not payment.is_link_only:
+    if replaced and replaced.is_recorded:
+        form.payment_method = replaced.payment_method
+    elif not payment.is_link_only:
         method = source.payment_method if source else None
         form.payment_method = method if method in payment.methods else payment.methods[0]
 
@@ -199,6 +227,14 @@ async def _opening(
         form = form.model_copy(update=dict(parse_entered(entered)))
         items = form.items(view.shop.currency)
     return _Opening(form, items, unavailable, replaced, shipping, payment)
+
+
+async def _proposal_opening(view: View, edited: EditedProposal) -> _Opening:
+    form, items = await proposal_form(view, edited)
+    replaced = await _find_order(view, form.replaces)
+    shipping = (await view.tenants.selling(view.tenant_id)).shipping
+    payment = await view.payment_settings.get(view.tenant_id)
+    return _Opening(form, items, [], replaced, shipping, payment)
 
 
 async def _find_basket(view: View, customer_id: CustomerId) -> Order | None:
@@ -262,15 +298,7 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
         await _close_replaced(view, form, form.replaces)
     try:
         with stock_errors(), time_errors(), errors_on("location", LocationNeeded):
-            order = await view.staff_orders.place(
-                view.tenant_id,
-                new,
-                actor=view.caller.name,
-                order_id=form.order_id,
-                expected_total=form.total,
-                notify=form.notify,
-                warnings=warnings,
-            )
+            order = await _place(view, form, new, warnings)
     except RecapOutdated:
         summary = await _summary(view, form, new.items)
         problem = _("A price or fee has changed. Check the total, then place the order again.")
@@ -281,10 +309,31 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
             number=order.number,
         )
         raise FieldError("", message)
-    if form.at_counter:
+    if form.at_counter and not form.proposal:
         return done(go_to=f"/console/orders/new?sold={order.id}")
     outcome = await _ask_for_payment(view, form, order)
     return done(with_warnings(outcome, warnings), go_to=f"/console/orders/{order.id}")
+
+
+async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings) -> Order:
+    """Place the order, and close the proposal that the form began with."""
+    order_id = form.order_id
+    if form.proposal:
+        order_id = OrderId(form.proposal)
+        if (await get_proposed_order(view, form.proposal)).customer_id != form.customer:
+            raise ProposalNotFound
+    async with all_or_nothing():
+        if form.proposal:
+            await view.proposals.close_edited(view.tenant_id, form.proposal)
+        return await view.staff_orders.place(
+            view.tenant_id,
+            new,
+            actor=view.caller.name,
+            order_id=order_id,
+            expected_total=form.total,
+            notify=form.notify,
+            warnings=warnings,
+        )
 
 
 def _units(items: Sequence[Item]) -> Counter[VariantId | None]:
@@ -362,7 +411,8 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
     warnings: Warnings = []
     if items:
         # A flat fee needs no address, which may not be typed yet.
-        addressed = form.model_copy(update={"address": form.address or "-", "reason": "-"})
+        address = form.address or ("" if form.at_counter else "-")
+        addressed = form.model_copy(update={"address": address, "reason": "-"})
         try:
             new, offer = await addressed.new_order(view, items)
             with time_errors():
@@ -390,6 +440,7 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
         )
     return {
         "lines": lines,
+        "may_price": form.customer != WALK_IN and view.caller.has_right(Right.DISCOUNT),
         "quote": quote,
         "offer": offer,
         "problem": problem,

@@ -34,6 +34,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
+from gateway.domain.entities.api_key import Right
 from gateway.interface.console.delivery.orders import DeliveryDetailsForm
 from gateway.interface.console.forms import (
     FieldError,
@@ -41,6 +42,7 @@ from gateway.interface.console.forms import (
     errors_on,
     parse_money,
 )
+from gateway.interface.console.orders.sale_fields import SaleFields
 from gateway.interface.console.pricing.deposits import parse_deposit
 from gateway.interface.console.pricing.fields import AdjustmentForm
 from gateway.interface.console.view import View
@@ -61,12 +63,19 @@ class ItemsForm(FormModel):
     item_name: list[Annotated[str, Field(max_length=limits.NAME)]] = []
     item_price: list[Annotated[str, Field(max_length=limits.AMOUNT)]] = []
     """With ``item_name``, one for each custom row."""
+    agreed_price: list[Annotated[str, Field(max_length=limits.AMOUNT)]] = []
+    """One for each row; empty for the catalogue's price."""
 
     def rows(self, currency: str) -> list[OrderItem]:
         """Raises `FieldError`."""
         typed = zip(self.item_name, self.item_price, strict=False)
         rows = zip(self.product, self.variant, self.quantity, strict=False)
         notes = dict(enumerate(self.line_note))
+        prices = {
+            row: parse_money("agreed_price", price, currency)
+            for row, price in enumerate(self.agreed_price)
+            if price
+        }
         chosen = [each for each in self.option if each]
         return [
             _custom_item(*next(typed, ("", "")), quantity, currency)
@@ -77,6 +86,7 @@ class ItemsForm(FormModel):
                 quantity=quantity,
                 options=[OptionRequest(choice, group) for at, group, choice in chosen if at == row],
                 note=notes.get(row, ""),
+                agreed_price=prices.get(row),
             )
             for row, (product_id, variant_id, quantity) in enumerate(rows)
         ]
@@ -121,7 +131,7 @@ class CustomerForm(EnteredForm):
     phone: str | None = Field(default=None, max_length=limits.PHONE)
 
 
-class OrderForm(EnteredForm, DeliveryDetailsForm):
+class OrderForm(EnteredForm, DeliveryDetailsForm, SaleFields):
     order_id: OrderId
     """Chosen when the form is drawn, so that sending it twice places one order."""
     customer: CustomerId = WALK_IN
@@ -151,31 +161,56 @@ class OrderForm(EnteredForm, DeliveryDetailsForm):
     def at_counter(self) -> bool:
         return bool(self.paid_now) or self.customer == WALK_IN
 
+    @property
+    def is_shipped(self) -> bool:
+        return self.method is DeliveryMethod.SHIPPING and bool(self.address or self.shipping_fee)
+
+    @property
+    def is_past(self) -> bool:
+        return self.sold_at is not None or self.is_handed_over
+
+    @property
+    def is_silent(self) -> bool | None:
+        """Whether the order is to be silent; ``None`` if the form does not decide that."""
+        if not (self.starts_silent or self.is_past):
+            return None
+        return self.at_counter or not (self.send_link or self.notify)
+
+    @property
+    def records_sale(self) -> bool:
+        """True if the customer knows the total from staff, and not from a bill."""
+        is_unbilled = self.is_shipped if self.at_counter else bool(self.is_silent)
+        return self.is_recorded or self.is_past or is_unbilled
+
     async def new_order(
         self, view: View, items: Sequence[OrderItem]
     ) -> tuple[NewOrder, ShippingOffer | None]:
         """Read the form, with the couriers' rates. Raises as `adjust` and `with_details` do."""
+        if any(item.agreed_price is not None for item in items):
+            view.caller.require_right(Right.DISCOUNT)
+        if self.goods_total and self.discount:
+            raise FieldError("discount", _("Enter a discount or a total for the items, not both."))
         new = NewOrder(
             customer_id=self.customer,
             items=items,
             delivery=PICK_UP,
             note=self.note,
             replaces=self.replaces,
-            from_basket=not self.drops_basket,
+            from_basket=not (self.drops_basket or self.proposal),
             at_counter=self.at_counter,
+            recorded=self.recorded_sale(view) if self.records_sale else None,
+            is_silent=self.is_silent,
         )
         if self.paid_now:
             method, account = self.counter_payment()
             new = replace(new, payment_method=PaymentMethod(method), paid_into=account)
-        if self.at_counter:  # the fields of delivery and later payment are hidden
+        if self.at_counter and not self.is_shipped:
             return self.adjust(view, new), None
-
-        new = replace(
-            new,
-            delivery=self.delivery(),
-            payment_method=self.payment_method,
-            deposit=self.deposit_rule(view.shop.currency),
-        )
+        new = replace(new, delivery=self.delivery())
+        if not self.at_counter:  # or else the fields of later payment are hidden
+            deposit = self.deposit_rule(view.shop.currency)
+            new = replace(new, payment_method=self.payment_method, deposit=deposit)
+            new = self.with_credit(view, new)
         return await self.with_details(view, self.adjust(view, new))
 
     def deposit_rule(self, currency: str) -> DepositRule | None:

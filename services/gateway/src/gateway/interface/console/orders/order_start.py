@@ -29,10 +29,9 @@ _RECENT_ORDERS: Final = 20
 
 
 async def starting_form(
-    view: View, customer_id: CustomerId, source: Order | None, *, may_pick_up: bool
+    view: View, customer_id: CustomerId, delivery: Delivery | None, *, may_pick_up: bool
 ) -> OrderForm:
-    """Fill in the delivery of ``source``, and offer a known address if that has none."""
-    delivery = source.delivery if source else None
+    """Fill in a delivery, and offer a known address if that has none."""
     default_method = DeliveryMethod.PICK_UP if may_pick_up else DeliveryMethod.SHIPPING
     known = delivery if delivery and delivery.address else await _known_address(view, customer_id)
     point = known.location if known else None

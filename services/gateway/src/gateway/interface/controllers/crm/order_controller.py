@@ -40,8 +40,10 @@ from gateway.interface.schemas.orders import (
     OrderPlacement,
     OrderRecapResponse,
     OrderResponse,
+    OrderSilence,
     Shipment,
     TimelineEntryResponse,
+    chosen_notify,
     order_filter,
 )
 from shared.kernel import limits
@@ -303,8 +305,19 @@ async def cancel_order(
         reason=body.reason,
         expected_version=expected,
         keep_deposit=body.keep_deposit,
-        notify=body.notify,
+        notify=chosen_notify(body),
     )
+
+
+@router.put("/{order_id}/silence", response_model=OrderResponse)
+async def set_order_silence(
+    order_id: OrderId, body: OrderSilence, tenant: Writer, orders: Service[OrderService]
+) -> Order:
+    """Stop or start the customer's messages about an order.
+
+    A silent order's cancellation, correction or reversal is sent only with `"notify": true`.
+    """
+    return await orders.set_silent(tenant, order_id, body.is_silent)
 
 
 @router.post("/{order_id}/prepare", response_model=OrderResponse, responses=errors(409))

@@ -25,7 +25,12 @@ from gateway.interface.errors import errors
 from gateway.interface.schemas.common import ExpectedVersion, MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.money import AmountInput
 from gateway.interface.schemas.options import Options
-from gateway.interface.schemas.orders import CustomItemChange, LocationBody, OrderResponse
+from gateway.interface.schemas.orders import (
+    CustomItemChange,
+    LocationBody,
+    OrderResponse,
+    chosen_notify,
+)
 from gateway.interface.schemas.pricing import ShippingFeeBody, minor_units
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
@@ -69,7 +74,7 @@ class CorrectionTerms(RequestBody):
             actor=caller.name,
             expected_total=minor_units(total, currency) if total else None,
             expected_version=version,
-            notify=self.notify,
+            notify=chosen_notify(self),
         )
 
 

@@ -22,6 +22,7 @@ from gateway.interface.schemas.bank_lines import (
     BankLineUndo,
 )
 from gateway.interface.schemas.common import Cursor, Limit, PageOf
+from gateway.interface.schemas.orders import chosen_notify
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
@@ -147,7 +148,7 @@ async def undo_bank_line(
     """
     body = body or BankLineUndo()
     line = await service.undo(
-        tenant, line_id, actor=caller.name, reason=body.reason, notify=body.notify
+        tenant, line_id, actor=caller.name, reason=body.reason, notify=chosen_notify(body)
     )
     [response] = await _responses(service, tenant, [line])
     return response

@@ -17,7 +17,7 @@ from gateway.interface.controllers.crm.orders.responses import OrderRoute
 from gateway.interface.errors import errors
 from gateway.interface.http.files import file_response
 from gateway.interface.schemas import common
-from gateway.interface.schemas.orders import OrderResponse, ParcelReturn
+from gateway.interface.schemas.orders import OrderResponse, ParcelReturn, chosen_notify
 from gateway.interface.schemas.receipts import ProofApproval
 from gateway.wiring.container import Container
 from shared.kernel import limits
@@ -239,7 +239,7 @@ async def return_order(
         order_id,
         actor=caller.name,
         reason=body.reason,
-        notify=body.notify,
+        notify=chosen_notify(body),
         keep_deposit=body.keep_deposit,
         restock=body.restock,
     )

@@ -10,7 +10,7 @@ from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.controllers.crm.orders.responses import OrderRoute, order_response
 from gateway.interface.errors import errors
 from gateway.interface.schemas.common import PageOf
-from gateway.interface.schemas.orders import OrderResponse
+from gateway.interface.schemas.orders import OrderResponse, chosen_notify
 from gateway.interface.schemas.payments import PaymentResponse, PaymentReversal
 from gateway.interface.schemas.receipts import (
     PaymentApplication,
@@ -76,7 +76,7 @@ async def reverse_recorded_payment(
         reason=body.reason,
         actor=caller.name,
         payment_id=body.payment_id,
-        notify=body.notify,
+        notify=chosen_notify(body),
     )
     return PaymentResponse.of(payment)
 

@@ -1,0 +1,64 @@
+"""The order form's fields for a sale that staff agreed: its time, its credit and its origin."""
+
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+from typing import Final
+
+from pydantic import Field, NaiveDatetime
+
+from commerce_agent.application.services.orders.recorded_sales import RecordedSale
+from commerce_agent.application.services.orders.staff_orders import NewOrder
+from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
+from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, BadDeal, DealTerms
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
+from gateway.interface.console.orders.deposits import DUE_TIME
+from gateway.interface.console.view import View
+from gateway.interface.i18n.translations import _
+from shared.kernel import limits
+from shared.kernel.clock import utc_now
+
+_YEAR: Final = timedelta(days=366)
+_CLOCK_SKEW: Final = timedelta(minutes=5)
+
+
+class SaleFields(FormModel):
+    proposal: ProposalId | None = None
+    basket: OrderId | None = None
+    """The basket whose recap the customer has seen."""
+    is_recorded: bool = False
+    """The form began with a proposal or a recorded order."""
+    starts_silent: bool = False
+    sold_at: NaiveDatetime | None = None
+    """In the shop's time zone."""
+    goods_total: str = Field(default="", max_length=limits.AMOUNT)
+    on_credit: bool = False
+    pay_by: date | None = None
+    is_handed_over: bool = False
+
+    def recorded_sale(self, view: View) -> RecordedSale:
+        """Raises `FieldError`, `RightMissing`."""
+        sold_at = self.sold_at.replace(tzinfo=view.zone) if self.sold_at else None
+        now = utc_now()
+        if sold_at and not now - _YEAR <= sold_at <= now + _CLOCK_SKEW:
+            raise FieldError("sold_at", _("Enter a time in the past year."))
+        deal = NO_DEAL
+        if self.goods_total:
+            view.caller.require_right(Right.DISCOUNT)
+            goods_total = parse_money("goods_total", self.goods_total, view.shop.currency)
+            with errors_on("goods_total", BadDeal):
+                deal = DealTerms(goods_total=goods_total)
+        return RecordedSale(
+            actor=view.caller.name, agreed_at=sold_at, deal=deal, basket_id=self.basket
+        )
+
+    def with_credit(self, view: View, new: NewOrder) -> NewOrder:
+        """Add when the order is to be paid. Raises `FieldError`, `Forbidden`."""
+        if self.on_credit or self.is_handed_over:
+            view.require(Scope.PAYMENTS_RECORD)
+        if self.pay_by and abs(self.pay_by - utc_now().date()) > _YEAR:
+            raise FieldError("pay_by", _("Enter a day within a year of today."))
+        pay_by = datetime.combine(self.pay_by, DUE_TIME, view.zone) if self.pay_by else None
+        return replace(
+            new, on_credit=self.on_credit, pay_by=pay_by, is_handed_over=self.is_handed_over
+        )
