@@ -15,6 +15,9 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
+from shared.messaging.platform import open_queue_runtime
+from tests.support.gateway.app import settings_for
+from tests.support.gateway.console import owner as owner
 from tests.support.gateway.orders import SELLING
 from tests.support.gateway.packing import ADDRESS
 from tests.support.gateway.packing import packing_api as packing_api
@@ -80,6 +83,12 @@ class RecordingShop(RefundingShop):
         box = {"name": "Kotak", "surcharge": {"amount": 5_000, "currency": "IDR"}}
         groups = [{"name": "Bungkus", "choices": [box]}]
         await self.must("PATCH", f"/products/{self.dress().product_id}", {"option_groups": groups})
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def runtime(gateway_db):
+    async with open_queue_runtime(settings_for(gateway_db)) as opened:
+        yield opened
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -61,7 +61,7 @@ async def test_no_method_limit_or_deposit_rule_stands_in_the_way(http, stall, ow
 
 
 async def test_an_address_without_a_fee_needs_an_agreed_one(stall):
-    rule = {"tiers": [{"up_to_metres": 3_000, "fee": 8_000}], "origin": HOME["location"]}
+    rule = {"tiers": [{"kilometres": 3, "fee": 8_000}], "origin": HOME["location"]}
     await stall.must("PUT", "/selling", SELLING | {"shipping": rule})
     vague = replace(PARCEL, address="rumah biasa")
     with pytest.raises(LocationNeeded):

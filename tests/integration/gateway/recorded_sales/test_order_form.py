@@ -214,8 +214,6 @@ async def test_she_edits_a_price_on_her_phone_and_switches_messages_on(stall, ow
         await page.keyboard.press("Tab")
         await expect(page.locator("#order-sum")).to_contain_text("Rp175.000")
         assert await page_problems(page) == []
-        await page.set_viewport_size({"width": 390, "height": 2000})
-        await page.screenshot(path="/tmp/books_form.png")  # SHOT
         await page.get_by_role("button", name="Place the order").click()
         await page.get_by_label("Send the customer messages").check()
         await expect(page.get_by_text("From now on")).to_be_visible()

@@ -58,7 +58,7 @@ async def test_a_debt_is_asked_for_only_by_staff(stall):
 
 
 async def test_no_rating_is_asked_of_a_silent_order(stall):
-    await stall.must("PUT", "/follow-up-rules/order_rating", {"enabled": True})
+    await stall.must("PUT", "/follow-up-rules/order_rating", {"enabled": True, "delay_minutes": 60})
     await stall.recorded(is_handed_over=True)
     told = await stall.recorded(is_handed_over=True, notify=True)
 
