@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from commerce_agent.application.event_handlers import EVENT_HANDLERS, Enqueue
-from commerce_agent.application.services.customers import customer_service, merge
+from commerce_agent.application.services.customers import erasure, merge
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
 from shared.kernel.events import DomainEvent
@@ -15,7 +15,7 @@ async def merge_customers(self: UnitOfWork, kept: Customer, gone: Customer) -> N
 
 
 async def forget_customer(self: UnitOfWork, customer: Customer) -> None:
-    await customer_service.erase_customer(self, customer)
+    await erasure.forget(self, customer)
 
 
 async def plan_follow_ups(uow: UnitOfWork, events: Sequence[DomainEvent]) -> None:

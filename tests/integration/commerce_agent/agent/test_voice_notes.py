@@ -14,6 +14,7 @@ from llm_worker.infrastructure.persistence.llm_config_repository import SqlLLMCo
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
 from tests.support import rows
+from tests.support.commerce.private_contacts import make_private
 from tests.support.commerce.voice_notes import open_chat as open_chat
 from tests.support.commerce.voice_notes import server as server
 from tests.support.fakes.fake_transcription import KEY, voice_note
@@ -242,3 +243,12 @@ async def test_a_voice_note_waits_until_the_ai_mode_lets_a_model_read(open_chat,
         await customer.chat_env.db.jump(61)
         await customer.run("message.transcribe")
         assert await customer.transcript() == {"text": "halo"}
+
+
+async def test_a_queued_note_of_a_private_contact_is_not_transcribed(open_chat):
+    async with open_chat() as customer:
+        await customer.sends(voice_note("halo"))
+        await customer.run("message.file")
+        await make_private(customer.chat_env)
+        await customer.run("message.transcribe")
+        assert await customer.transcript() == {"problem": "private"}

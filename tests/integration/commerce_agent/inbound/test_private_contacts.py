@@ -1,16 +1,21 @@
 """A private contact: nothing is kept, read or sent, under either of their addresses."""
 
 import time
+from datetime import timedelta
 from functools import partial
 
 import pytest
 
 from ai_platform.audit.audit import audit_database
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.follow_ups.follow_up_service import FollowUpService
 from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.domain.entities.customer import ContactIsPrivate
+from commerce_agent.domain.entities.proposals.content import ProposedReply
+from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
+from shared.kernel.ids import new_id
 from shared.waha.errors import WahaUnavailable
 from tests.support import rows
 from tests.support.commerce.private_contacts import SECRET, contact_modes, make_private, tables_with
@@ -194,3 +199,31 @@ async def test_after_an_undo_only_new_messages_are_stored(chat_env):
     await receive(chat_env, HOOKS.message("ada kopi"))
     assert await tables_with(chat_env.db, SECRET) == []
     assert await chat_env.bubbles() == ["Jawaban untuk: ada kopi"]
+
+
+async def test_proposals_and_scheduled_messages_end(chat_env):
+    await chat_env.hears("halo")
+    tenant = chat_env.tenant
+    chat = await chat_env.conversation_id()
+    follow_ups = FollowUpService(chat_env.people.uow, chat_env.people.announcements)
+    tomorrow = utc_now() + timedelta(days=1)
+    await follow_ups.schedule(tenant, chat, "jadi?", send_at=tomorrow, actor="Rina")
+    async with chat_env.people.uow(tenant) as uow:
+        uow.proposals.add(
+            Proposal(
+                id=new_id(),
+                tenant_id=tenant,
+                conversation_id=chat,
+                content=ProposedReply(text="halo"),
+                quoted_ids=(),
+                created_at=utc_now(),
+            )
+        )
+        await uow.commit()
+    await chat_env.db.execute("UPDATE conversations SET reading_due_at = $1", tomorrow)
+
+    await make_private(chat_env)
+
+    assert await chat_env.count("proposals", "status = 'withdrawn'") == 1
+    assert await chat_env.count("follow_ups", "state = 'cancelled'") == 1
+    assert (await chat_env.conversation())["reading_due_at"] is None

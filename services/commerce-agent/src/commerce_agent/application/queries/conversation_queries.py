@@ -122,6 +122,7 @@ class ConversationRow:
     orders_to_fulfil: int = 0
     """The number of the customer's paid orders that have not left the shop yet."""
     customer_blocked: bool = False
+    customer_is_private: bool = False
     last_attachment: str | None = None
     """The latest message's content type, if ``last_text`` begins with a description of it."""
     promised_at: datetime | None = None

@@ -8,6 +8,7 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.contact import MarketingConsent
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.ids import TenantId
@@ -35,6 +36,11 @@ class CustomerRow:
     created_at: datetime
     marketing_consent: MarketingConsent | None = None
     written_language: str | None = None
+    ai_mode: AiMode | None = None
+
+    @property
+    def is_private(self) -> bool:
+        return self.ai_mode is AiMode.PRIVATE
 
     @property
     def preferred_language(self) -> str | None:
@@ -63,10 +69,12 @@ class CustomerQueries(Protocol):
         cursor: str | None = None,
         search: str | None = None,
         include_tests: bool = True,
+        ai_mode: AiMode | None = None,
     ) -> Page[CustomerRow]:
         """List customers, newest first. ``search`` matches part of a name or number.
 
-        The walk-in customer is left out. Raises `BadCursor`, `BadLimit`.
+        The walk-in customer is left out. Only ``search`` and ``ai_mode`` find private contacts.
+        Raises `BadCursor`, `BadLimit`.
         """
         ...
 

@@ -8,9 +8,11 @@ from fastapi.responses import RedirectResponse
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.order_queries import OrderFilter
+from commerce_agent.application.services.conversations.contact_modes import ContactModeService
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken, RecipientOptedOut
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.phone import BadPhone, parse_phone
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES, OrderStatus
@@ -50,13 +52,29 @@ class CustomerForm(FormModel):
     version: int | None = None
 
 
+class ContactModeForm(FormModel):
+    ai_mode: AiMode | None = None
+    erase: bool = False
+
+
 @router.get("")
-async def customers_page(view: CurrentView, q: Search = "", cursor: str | None = None) -> Response:
+async def customers_page(
+    view: CurrentView, q: Search = "", cursor: str | None = None, private: bool = False
+) -> Response:
+    queries = view.customer_queries
+    first_private = await queries.list(view.tenant_id, limit=1, ai_mode=AiMode.PRIVATE)
     return await view.page(
         "console/customers/list.html",
-        customers=await view.customer_queries.list(
-            view.tenant_id, limit=_PAGE_SIZE, cursor=cursor, search=q, include_tests=False
+        customers=await queries.list(
+            view.tenant_id,
+            limit=_PAGE_SIZE,
+            cursor=cursor,
+            search=q,
+            include_tests=private,
+            ai_mode=AiMode.PRIVATE if private else None,
         ),
+        shows_private=private,
+        has_private=bool(first_private.data),
         q=q,
         may_export=view.caller.has_right(Right.EXPORT),
     )
@@ -183,6 +201,32 @@ async def unblock_customer(view: CurrentView, customer_id: CustomerId) -> Respon
     view.require(Scope.CONVERSATIONS_WRITE)
     await _writer(view).update(view.tenant_id, customer_id, blocked=False)
     return done(_("Customer unblocked"))
+
+
+@router.get("/{customer_id}/ai-mode")
+async def contact_mode_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
+    view.require(Scope.CHANNELS_WRITE)
+    customer = await view.customer_queries.get(view.tenant_id, customer_id)
+    return view.fragment("console/customers/ai_mode.html", customer=customer)
+
+
+@router.post("/{customer_id}/ai-mode")
+async def set_contact_mode(
+    view: CurrentView,
+    customer_id: CustomerId,
+    form: Annotated[ContactModeForm, Form()],
+    modes: Service[ContactModeService],
+) -> Response:
+    view.require(Scope.CHANNELS_WRITE)  # it overrides the mode of a number
+    if form.erase:
+        view.require(Scope.TENANT_WRITE)
+    contact = await modes.set_mode(
+        view.tenant_id, customer_id, form.ai_mode, erase=form.erase, actor=view.caller.name
+    )
+    message = _("This contact is now private.") if contact.is_private else _("Customer saved")
+    if contact.id != customer_id:
+        return done(message, go_to="/console/customers?private=true")
+    return done(message, reload=True)
 
 
 @router.post("/{customer_id}/erase")

@@ -6,11 +6,8 @@ from dataclasses import dataclass
 import orjson
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
+from commerce_agent.application.services.customers import erasure
 from commerce_agent.application.services.customers.addresses import apply_edited_phone
-from commerce_agent.application.services.customers.erasure import (
-    erase_customer,
-    erase_private_contact,
-)
 from commerce_agent.application.services.customers.merge import merge_customers
 from commerce_agent.application.services.customers.private_contacts import require_no_open_order
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -187,11 +184,7 @@ class CustomerService:
         """
         require_real_customer(customer_id)
         async with self.uow(tenant_id) as uow:
-            customer = await uow.customers.get(customer_id)
-            if customer.is_private:
-                await erase_private_contact(uow, customer, name=None)
-            else:
-                await erase_customer(uow, customer)
+            await erasure.forget(uow, await uow.customers.get(customer_id))
             await uow.commit()
 
     async def update_profile(

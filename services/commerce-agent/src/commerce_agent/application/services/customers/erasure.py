@@ -10,6 +10,14 @@ from commerce_agent.domain.events.customer_events import CustomerForgotten
 from shared.kernel.errors import Detail
 
 
+async def forget(uow: UnitOfWork, customer: Customer) -> None:
+    """Erase all of a customer but what keeps a private contact private. Raises `CustomerBusy`."""
+    if customer.is_private:
+        await erase_private_contact(uow, customer, name=None)
+    else:
+        await erase_customer(uow, customer)
+
+
 async def erase_customer(uow: UnitOfWork, customer: Customer) -> None:
     """Erase a customer's conversations now, and files after the commit. Raises `CustomerBusy`."""
     conversations = await uow.conversations.of_customers([customer.id])

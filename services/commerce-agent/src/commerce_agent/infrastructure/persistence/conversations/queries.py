@@ -124,6 +124,7 @@ _CONVERSATIONS = f"""
            (SELECT m.name FROM memberships m
             WHERE m.tenant_id = c.tenant_id AND m.id = c.assignee) AS assignee_name,
            c.team, c.snoozed_until, c.ai_returns_at, k.blocked AS customer_blocked,
+           k.ai_mode IS NOT DISTINCT FROM 'private' AS customer_is_private,
            c.needs_person, c.is_assisted, c.channel_id IN ({TEST_CHANNELS}) AS is_test,
            CASE WHEN {AWAITS_ANSWER} THEN c.promised_at END AS promised_at,
            {is_agreed_order_due("c")} AS has_agreed_order,

@@ -23,6 +23,7 @@ from commerce_agent.application.queries.customer_queries import (
 )
 from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.domain.entities.customer import CustomerNotFound
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.contact import VipRule
 from commerce_agent.domain.value_objects.customers.phone import phone_search_digits
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
@@ -69,12 +70,17 @@ class SqlCustomerQueries(SqlQueries):
         cursor: str | None = None,
         search: str | None = None,
         include_tests: bool = True,
+        ai_mode: AiMode | None = None,
     ) -> Page[CustomerRow]:
         where: list[ColumnElement[bool]] = [customers.c.id != WALK_IN]
         if not include_tests:
             where.append(_IS_REAL)
         if search is not None and (part := search.replace("\0", "").strip()):
             where.append(_contains(part))
+        elif ai_mode is None:
+            where.append(customers.c.ai_mode.is_distinct_from(AiMode.PRIVATE.value))
+        if ai_mode is not None:
+            where.append(customers.c.ai_mode == ai_mode.value)
         query = _query(tenant_id, *where)
         page = await self._select_page(tenant_id, query, limit, cursor, id=customers.c.id.desc())
         return Page(_to_rows(page.data), page.next_cursor)
@@ -112,6 +118,7 @@ def _to_row(row: Mapping[Any, Any], vip: VipRule) -> CustomerRow:
         row,
         total_spent=Money(row["total_spent"], row["currency"]),
         is_vip=vip.includes(orders=row["total_orders"], spent=row["total_spent"]),
+        ai_mode=row["ai_mode"] and AiMode(row["ai_mode"]),
         addresses=tuple(row["addresses"]),
         marketing_consent=to_marketing_consent(row),
     )

@@ -236,6 +236,7 @@ VALUES: Final = {
     "agent": N_("Staff member"),
     "chat": N_("Chats"),
     "packing": N_("Packing"),
+    "private": N_("Private contact"),
     "cashier": N_("Cashier"),
     "manage_orders": N_("Manage orders"),
     "confirmed": N_("Waiting for payment"),

@@ -3,7 +3,7 @@
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
-from pydantic import Field
+from pydantic import Field, field_validator
 
 from commerce_agent.application.queries.customer_queries import (
     CustomerQueries,
@@ -11,16 +11,26 @@ from commerce_agent.application.queries.customer_queries import (
     TimelineEntry,
     TimelineKind,
 )
+from commerce_agent.application.services.conversations.contact_modes import ContactModeService
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.contact import MarketingConsent
 from commerce_agent.domain.value_objects.ids import CustomerId
-from gateway.crm.dependencies import AddedCaller, CurrentCaller, PathTenant, Service, get_container
+from gateway.crm.dependencies import (
+    AddedCaller,
+    CurrentCaller,
+    PathTenant,
+    Service,
+    get_container,
+    provider,
+)
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas import common
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
+from shared.persistence.unit_of_work import all_or_nothing
 
 
 class CustomerCreate(common.RequestBody):
@@ -40,6 +50,14 @@ class CustomerUpdate(CustomerCreate):
     blocked: bool | None = Field(
         default=None, description="Their messages are stored but not answered."
     )
+    ai_mode: AiMode | None = Field(
+        default=None, description="Overrides the mode of every number. Null clears it."
+    )
+
+    @field_validator("ai_mode", mode="before")
+    @classmethod
+    def _empty_clears(cls, value: object) -> object:
+        return None if value == "" else value
 
 
 class CustomerMerge(common.RequestBody):
@@ -72,6 +90,11 @@ class CustomerResponse(common.ResponseBody):
     marketing_consent: MarketingConsent | None = Field(
         default=None, description="How and when the customer agreed to receive marketing."
     )
+    ai_mode: AiMode | None = Field(
+        default=None,
+        description="Overrides the mode of every number. With `private`, no later message is stored"
+        " or raises an event, and sending returns 409 `contact_is_private`.",
+    )
 
 
 router = APIRouter(
@@ -92,9 +115,10 @@ async def list_customers(
     search: Annotated[
         str | None, Query(max_length=limits.SEARCH, description="Part of a name or number.")
     ] = None,
+    ai_mode: Annotated[AiMode | None, Query(description="The contact's own mode.")] = None,
 ) -> common.PageOf[CustomerResponse]:
-    """List customers, newest first."""
-    page = await customers.list(tenant, limit=limit, cursor=cursor, search=search)
+    """List customers, newest first. Only `search` and `ai_mode` find private contacts."""
+    page = await customers.list(tenant, limit=limit, cursor=cursor, search=search, ai_mode=ai_mode)
     return common.page_of(page, CustomerResponse.model_validate)
 
 
@@ -177,6 +201,7 @@ async def update_customer(
     expected: common.ExpectedVersion,
     response: Response,
     caller: AddedCaller = None,
+    modes: Annotated[ContactModeService | None, Depends(provider(ContactModeService))] = None,
 ) -> CustomerRow:
     """Update a customer's profile. The customer's chats move to a new `phone`.
 
@@ -186,12 +211,21 @@ async def update_customer(
     After a change of `phone`, the 24-hour window is closed until the new number writes, and
     marketing consent from the source `chat` ends. An opt-out stays. If a customer's number was
     always hidden, entering a `phone` does not move their chat.
+
+    To set `ai_mode`, a member also needs `channels:write`. `private` returns 409
+    `contact_has_open_order` while an order is open or a payment proof is unchecked. A private
+    contact's `phone` cannot change (409 `private_number_fixed`).
     """
     if caller and body.blocked is not None:
         caller.require_of_member(Scope.CONVERSATIONS_WRITE)
-    customer = await customers.update(
-        tenant, customer_id, **body.changes(), expected_version=expected
-    )
+    changes = body.changes()
+    sets_mode = "ai_mode" in changes
+    mode = changes.pop("ai_mode", None)
+    async with all_or_nothing():
+        customer = await customers.update(tenant, customer_id, **changes, expected_version=expected)
+        if sets_mode and caller and modes:
+            caller.require_of_member(Scope.CHANNELS_WRITE)
+            customer = await modes.set_mode(tenant, customer_id, mode, actor=caller.name)
     common.set_etag(response, customer.version)
     return await listed.get(tenant, customer_id)
 
@@ -230,6 +264,8 @@ async def erase_customer(
 
     Finished orders remain, without the name. Returns 409 `customer_busy` if the customer has an
     unfinished order, the shop holds unapplied money of theirs, or a message is being sent to them.
+
+    A private contact stays private, as a new customer who has only the number and the addresses.
     """
     await customers.forget(tenant, customer_id)
 
@@ -250,7 +286,8 @@ async def merge_customers(
     ids are the same.
 
     Of two baskets, the older one is kept. This customer keeps their price list, or else takes the
-    other's. Marketing consent remains unless either has opted out or withdrawn it since.
+    other's. Marketing consent remains unless either has opted out or withdrawn it since. Of two
+    values of `ai_mode`, the stricter remains.
     """
     if caller:
         caller.require_of_member(Scope.CONVERSATIONS_WRITE)

@@ -119,9 +119,9 @@ async def list_audit_log(
       `courier_payout`; `refund.requested`, `refund.completed`, `refund.dropped`,
       `money_account.created`, `money_account.updated`.
     - `data`: `exported` of `customers`, `orders`, `products`, `report` and `shop_data`;
-      `recovery_key.viewed`, `recovery_key.saved`, `customer.erased`; and, when staff or a key
-      record them, `customer.consent_given`, `customer.consent_withdrawn`, `customer.opted_out` and
-      `customer.opted_in`.
+      `recovery_key.viewed`, `recovery_key.saved`, `customer.erased`, `customer.ai_mode_changed`;
+      and, when staff or a key record them, `customer.consent_given`, `customer.consent_withdrawn`,
+      `customer.opted_out` and `customer.opted_in`.
     """
     filters = AuditFilter(
         category=category,
