@@ -7,7 +7,7 @@ import pytest
 
 from ai_platform.backup.pending_work import settle_pending_work
 from ai_platform.backup.review import begin_review
-from commerce_agent.application.services.customers.customer_service import erase_customer
+from commerce_agent.application.services.customers.erasure import erase_customer
 from commerce_agent.application.services.follow_ups.follow_up_service import (
     TemplateNeeded,
     UnusableTemplate,

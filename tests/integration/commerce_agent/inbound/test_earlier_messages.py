@@ -129,10 +129,11 @@ async def test_an_erased_customer_who_writes_again_gets_nothing_back(env, waha, 
     assert await earlier(env) == []
 
 
-async def test_a_contact_who_became_private_meanwhile_is_not_loaded(env, waha):
+@pytest.mark.parametrize("change", ["ai_mode = 'private'", "private_until = now()"])
+async def test_a_contact_who_is_or_was_private_is_not_loaded(env, waha, change):
     waha.remember(CUSTOMER, old(env, "rahasia"))
     await env.hears("halo")
-    await env.db.execute("UPDATE customers SET ai_mode = 'private'")
+    await env.db.execute(f"UPDATE customers SET {change}")
     assert await run(env) == "done"
     assert await earlier(env) == []
 

@@ -100,7 +100,9 @@ class EarlierMessageLoader:
             return False
         async with self.uow(claim.tenant_id) as uow:
             conversation = await uow.conversations.find(conversation_id)
-            if conversation is None or await uow.history.private_among(history.addresses):
+            owners = await uow.customers.owners_of(history.addresses)
+            was_ever_private = any(each.is_private or each.private_until for each in owners)
+            if conversation is None or was_ever_private:
                 return True
             now = await uow.now()
             # A new message that is not stored yet may be in the history, and must be answered.
