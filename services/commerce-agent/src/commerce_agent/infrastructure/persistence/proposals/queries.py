@@ -150,4 +150,4 @@ class SqlProposalQueries(SqlQueries):
             .where(proposals.c.decided_at > func.platform_now() - RECORD_PERIOD)
             .group_by(proposals.c.status)
         )
-        return ProposalRecord(**dict((await self._execute(tenant_id, query)).tuples().all()))
+        return ProposalRecord(**dict((await self._execute(tenant_id, query)).all()))
