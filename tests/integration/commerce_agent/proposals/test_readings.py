@@ -50,7 +50,8 @@ async def after_recap(open_shop):
 
 async def sold(chat):
     await chat.says(*SALE, "> lunas ya, uang pas")
-    await chat.read(asks(SEARCH), proposes(orders=[ORDER], payments=[PAYMENT]))
+    by_name = ORDER | {"items": [ITEM | {"product": "Es Kopi Susu Gula Aren Regular"}]}
+    await chat.read(proposes(orders=[by_name], payments=[PAYMENT]))
     return await chat.proposals()
 
 
@@ -66,7 +67,7 @@ async def test_a_sale_on_the_phone_is_proposed_and_nothing_else_happens(chat):
     assert not await chat.is_outdated()
     for table in ("sends", "orders", "payments", "turns"):
         assert await chat.env.count(table) == 0
-    assert await chat.env.db.fetchval("SELECT other_tokens FROM llm_usage") == 60
+    assert await chat.env.db.fetchval("SELECT other_tokens FROM llm_usage") == 30
 
 
 async def test_a_chat_is_read_only_once_it_is_quiet_and_only_with_a_mode(chat):
@@ -207,7 +208,7 @@ async def test_a_reply_is_checked(chat, price, passes):
 
 @pytest.mark.parametrize(
     ("text", "verdict", "waits"),
-    [("ok makasih", "no", False), ("mbak, ibu udah sampe", "yes", False), ("buka?", "no", True)],
+    [("ok makasih", "no", False), ("mbak, ibu udah sampe?", "yes", False), ("buka?", "no", True)],
 )
 async def test_a_message_that_needs_no_reply_is_no_work(chat, text, verdict, waits):
     await chat.says(text)
@@ -236,7 +237,7 @@ async def test_without_a_reading_the_proposals_stay_outdated(chat, change, endin
     await chat.env.db.execute(change)
 
     assert await chat.read() == ending
-    assert len(chat.model.calls) == 2
+    assert len(chat.model.calls) == 1
     assert await chat.is_outdated()
 
 

@@ -84,7 +84,7 @@ def build_messages(
         # some providers need a user message first
         conversation.insert(0, HumanMessage(SHOP_WROTE_FIRST))
     shop = turn.shop
-    products = product_list(turn.background.catalogue, shop.language)
+    products = product_list(turn)
     knowledge = knowledge_list(turn.background.knowledge)
     system = system_message(instructions(shop, shop.language, products, knowledge), "")
     return [system, *_merged(conversation)]

@@ -87,7 +87,7 @@ def turn_messages(
     results = (e for e in tool_result_steps(steps) if not e.request.name.startswith(PREFIX))
     notes = ["staff are told of this chat"] if STAFF_NOTIFIED in facts.values else []
     more = {
-        "catalogue": product_lines(turn.background.catalogue, turn.shop.language),
+        "catalogue": product_lines(turn),
         "in_customers_pictures": [each.name for each in pointed_at(steps, turn.history)],
         "now": f"{turn.now.astimezone(ZoneInfo(turn.shop.timezone)):%a %Y-%m-%d %H:%M %Z}",
         "done": [*map(_call, results), *notes] or "nothing",

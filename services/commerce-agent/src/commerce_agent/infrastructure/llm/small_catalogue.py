@@ -12,33 +12,35 @@ from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.domain.value_objects.replies import ProductFact
 
-MAX_LIST_LENGTH: Final = 1500
-"""In characters. A longer list is left out, because a part would be taken for the whole."""
-
 _HEADING: Final = (
     "Products. Tools take a name with its variant in place of a code. Search for details, for one"
     " marked * (options or terms), and for anything else they ask for:"
 )
 
 
-def product_list(catalogue: tuple[ListedVariant, ...], language: str) -> str:
+def product_list(turn: Turn) -> str:
     """Return `product_lines` below the agent's instructions on them."""
-    lines = product_lines(catalogue, language)
+    lines = product_lines(turn)
     return f"{_HEADING}\n{lines}" if lines else ""
 
 
+def product_lines(turn: Turn) -> str:
+    """Return the turn's catalogue as text, or nothing if that is too long."""
+    lines = _lines(turn.background.catalogue, turn.shop.language)
+    return lines if len(lines) <= turn.background.max_catalogue_length else ""
+
+
 @lru_cache(maxsize=256)
-def product_lines(catalogue: tuple[ListedVariant, ...], language: str) -> str:
+def _lines(catalogue: tuple[ListedVariant, ...], language: str) -> str:
     """List names and prices. Stock counts are left out, so that a sale keeps the prompt cached."""
     products = groupby(catalogue, key=lambda each: each.product_id)
-    lines = "\n".join(_product_line(list(variants), language) for _, variants in products)
-    return lines if len(lines) <= MAX_LIST_LENGTH else ""
+    return "\n".join(_product_line(list(variants), language) for _, variants in products)
 
 
 def listed_facts(turn: Turn, draft: str, *, besides: Collection[str]) -> tuple[ProductFact, ...]:
     """Return the listed products that a draft may name, except those named in ``besides``."""
     catalogue = turn.background.catalogue
-    if turn.customer.has_price_list or not product_list(catalogue, turn.shop.language):
+    if turn.customer.has_price_list or not product_lines(turn):
         return ()
     interest = Interest.of(draft)
     names = {each.product for each in catalogue}.difference(besides)

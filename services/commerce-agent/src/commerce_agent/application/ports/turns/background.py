@@ -69,6 +69,8 @@ class Background:
     """The customer's waiting proofs that are on no order."""
     catalogue: tuple[ListedVariant, ...] = ()
     """All that is on sale, or nothing if that is too much for the prompt."""
+    max_catalogue_length: int = 1500
+    """In characters. A longer list is left out, because a part would be taken for the whole."""
     knowledge: tuple[PromptPassage, ...] = ()
     """All passages, or none if the shop ``has_large_knowledge``."""
     has_large_knowledge: bool = False

@@ -21,6 +21,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ShopFeatures,
     ToolResultStep,
 )
+from commerce_agent.application.ports.turns.small_catalogue import ListedVariant
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.repositories.conversation_repository import Lease
@@ -176,6 +177,10 @@ class TurnSnapshotReader(Protocol):
 
     async def is_demo_model(self, llm_config_name: str) -> bool:
         """Check whether this model configuration is the offline model."""
+        ...
+
+    async def catalogue(self, max_variants: int) -> tuple[ListedVariant, ...]:
+        """List all that is on sale, or nothing if there are more variants."""
         ...
 
     async def accepts_audio(self, llm_config_name: str) -> bool:

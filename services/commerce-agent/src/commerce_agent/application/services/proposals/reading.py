@@ -45,6 +45,9 @@ _WINDOW: Final = timedelta(days=8)
 """How far a reading looks back from the chat's last message, and how long it is put off."""
 _MAX_LINES: Final = 80
 _MAX_ORDERS: Final = 20
+_MAX_LISTED_VARIANTS: Final = 200
+_MAX_CATALOGUE_LENGTH: Final = 5000
+"""More than a turn lists: a search would repeat the whole prompt, and nicknames find nothing."""
 _RETRY_DELAY: Final = timedelta(minutes=5)
 
 
@@ -109,9 +112,14 @@ class ReadingService:
         since = (conversation.last_message_at or snapshot.now) - _WINDOW
         transcript = await uow.transcripts.read(conversation.id, since=since, limit=_MAX_LINES)
         proposals = await uow.proposals.of_conversation(conversation.id, closed_since=since)
+        background = replace(
+            snapshot.background,
+            catalogue=await uow.turn_snapshots.catalogue(_MAX_LISTED_VARIANTS),
+            max_catalogue_length=_MAX_CATALOGUE_LENGTH,
+        )
         turn = build_turn(
             conversation,
-            snapshot,
+            replace(snapshot, background=background),
             TurnId(new_id()),
             snapshot.history or (),
             open_question=None,

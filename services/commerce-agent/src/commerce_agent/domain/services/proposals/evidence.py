@@ -45,7 +45,7 @@ def require_evidence(
         if written.isdisjoint(readings):
             raise Unfounded(
                 f"Staff neither wrote this {name} nor answered a quoted message that has it."
-                " Give it as written, or leave it out."
+                " Give the amount that they named, or leave it out."
             )
 
 

@@ -31,6 +31,7 @@ _WHOLE = {
     "semiliar": 1_000_000_000,
     "semilyar": 1_000_000_000,
     "seceng": 1_000,
+    "noceng": 2_000,
     "goceng": 5_000,
     "ceban": 10_000,
     "noban": 20_000,

@@ -26,7 +26,10 @@ class ItemArguments(ToolArguments):
 class OrderArguments(DealAmounts):
     messages: _Messages
     items: Annotated[list[ItemArguments], Field(min_length=1, max_length=50)]
-    delivery: Literal["pick_up", "shipping", "last_address"] = "pick_up"
+    delivery: Annotated[
+        Literal["pick_up", "shipping", "last_address"],
+        Field(description="last_address: to their home, or as usual"),
+    ] = "pick_up"
     address: Annotated[str, Field(max_length=limits.ADDRESS)] = ""
     time: _Time = None
     total: Annotated[Amount, Field(description="If staff named it, with shipping")] = None
@@ -35,7 +38,9 @@ class OrderArguments(DealAmounts):
     deposit: Annotated[Amount, Field(description="Agreed, whether paid or not")] = None
     on_credit: Annotated[bool, Field(description="Staff let them pay after the hand-over")] = False
     pay_by: _Time = None
-    handed_over: Annotated[bool, Field(description="The customer has the goods")] = False
+    handed_over: Annotated[
+        bool, Field(description="They have the goods, as after paying at the door")
+    ] = False
     note: Annotated[str, Field(max_length=limits.ORDER_NOTE)] = ""
     replaces: Annotated[str | None, Field(description="An order's id in <books>")] = None
 
@@ -43,7 +48,9 @@ class OrderArguments(DealAmounts):
 class PaymentArguments(ToolArguments):
     messages: _Messages
     order: Annotated[str, Field(description="Its id in <books>, or new1 for this call's first")]
-    amount: Annotated[Amount, Field(description="Leave out if it is just what is due")] = None
+    amount: Annotated[Amount, Field(description="If the chat names it; else all that is due")] = (
+        None
+    )
     method: Literal["cash", "bank_transfer", "qris"] | None = None
 
 

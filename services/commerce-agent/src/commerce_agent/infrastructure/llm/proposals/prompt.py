@@ -25,7 +25,7 @@ from commerce_agent.infrastructure.llm.conversation_messages import (
     exchange_messages,
 )
 from commerce_agent.infrastructure.llm.prompts import instructions, knowledge_list, turn_data
-from commerce_agent.infrastructure.llm.small_catalogue import product_list
+from commerce_agent.infrastructure.llm.small_catalogue import product_lines
 from llm_worker.infrastructure.llm.prompts import system_message
 from shared.kernel.money import Money
 
@@ -38,7 +38,8 @@ You send and change nothing; staff check each proposal.
 at the end of the chat. A question, an open offer, a cancelled order, the shop's own purchase, a \
 loan and a family errand are none.
 3. A payment is money for an order that staff say they have received. A promise, the customer's \
-word, a receipt or "I will check" is none. Give the method only if the chat shows it.
+word, a receipt or "I will check" is none. Give the method only if the chat shows it; an \
+e-wallet is a bank_transfer.
 4. Give only prices, fees and discounts that staff wrote or accepted, in full (15rb is 15000). \
 Code adds list prices and does all sums. If staff knowingly round or lower the sum, give \
 goods_total too. Never make up an amount to fit their total.
@@ -47,11 +48,14 @@ Messages marked "earlier" explain later ones, but what was over in them stays ou
 6. Repeat nothing that <books> has, even if dismissed. If an open or unpaid order has changed, \
 or the goods of an open one were handed over, give all of it again with replaces. Withdraw an open \
 proposal that the chat has ended.
-7. Search in one call for all products that you do not know. Give toppings and the like as \
-options, without a search. Give an item by name only if the shop does not list it.
+7. If no products are listed below, search for all in one call. Give toppings and the like as \
+options, without a search. Give an item by `name` only if the shop does not list it.
 8. Leave out what the chat does not say. Count "tomorrow" from the day of its message.
 9. A reply is a short message that staff could send as their own. State only what this text, \
 <shop_data>, staff or a tool says. Promise nothing, and confirm no order or payment."""
+_PRODUCTS_HEADING: Final = (
+    "All products; * has options or terms. As `product`, give a name with its variant:"
+)
 _NO_REPLY: Final = "Give no reply."
 _MAY_REPLY: Final = (
     "The customer's last messages are unanswered. If they only close the chat or are not for the"
@@ -82,7 +86,8 @@ def reading_messages(
 ) -> list[BaseMessage]:
     """Build the prompt. A reduced ``history`` asks for a shorter one, after an overflow."""
     shop = replace(turn.shop, hand_over_rules=())
-    products = product_list(turn.background.catalogue, shop.language)
+    listed = product_lines(turn)
+    products = f"{_PRODUCTS_HEADING}\n{listed}" if listed else ""
     knowledge = knowledge_list(turn.background.knowledge)
     system = instructions(shop, shop.language, products, knowledge, _RULES)
 
@@ -138,7 +143,12 @@ def _proposal(chat: ChatToRead, proposal: Proposal) -> dict[str, Any]:
         entry["payment"] = _money(chat, content.amount) or "all that is due"
         entry["for"] = book_ids(chat).get(content.order_id)
     elif isinstance(content, ProposedOrder):
-        entry["order"] = [f"{line.quantity} x {line.name}" for line in content.lines]
+        entry["order"] = [
+            ", ".join((f"{line.quantity} x {line.name}", *(each.choice for each in line.options)))
+            for line in content.lines
+        ]
+        entry["delivery"] = content.delivery.address or content.delivery.method
+        entry["shipping_fee"] = _money(chat, content.deal.shipping_fee)
         entry["total"] = _money(chat, content.stated_total)
         entry["handed_over"] = content.is_handed_over
     entry["proposed"] = proposal.is_open and _time(chat, proposal.created_at)

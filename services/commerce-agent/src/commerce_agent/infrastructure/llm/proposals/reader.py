@@ -30,7 +30,6 @@ from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.application.services.turns.silence import is_plain
 from commerce_agent.domain.entities.proposals.content import ProposedReply
-from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.text.blocks import insert_blocks
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.infrastructure.llm.budgeted_model import MeteredCaller
@@ -228,11 +227,11 @@ class _ReadingRun:
         return replace(reading, proposals=[*reading.proposals, reply]), []
 
     async def _confirms_no_reply(self) -> bool:
-        """Confirm the model's view as for a silent turn. Plain thanks need no second model."""
+        """Veto the model's view after a recap or a file. A question needs the checking model."""
         messages = self._chat.unanswered
         if self._chat.basket is not None or not all(map(is_plain, messages)):
             return False
-        if all(is_courtesy(message.text) for message in messages):
+        if not any("?" in message.text for message in messages):
             return True
         return await self._checker.silence(left=self._time_left) is Consent.YES
 

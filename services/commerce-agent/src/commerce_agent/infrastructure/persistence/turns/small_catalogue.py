@@ -17,7 +17,10 @@ from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.catalogue.sales import SALE_LASTS
 from shared.kernel.money import Money
 
-CATALOGUE_SQL: Final = f"""
+
+def catalogue_sql(max_variants: int) -> str:
+    """Select the variants as JSON text, or null. It stops reading once there are too many."""
+    return f"""
     WITH listed AS MATERIALIZED (
         SELECT p.category, p.name AS product, v.*,
                p.option_groups <> '[]' OR v.quantity_prices <> '[]' OR p.min_quantity > 1
@@ -26,15 +29,17 @@ CATALOGUE_SQL: Final = f"""
             SELECT * FROM variants
             WHERE tenant_id = :tenant AND product_id = p.id AND active OFFSET 0) AS v
         WHERE p.tenant_id = :tenant AND p.active
-        LIMIT {MAX_LISTED_VARIANTS + 1})
+        LIMIT {max_variants + 1})
     SELECT CAST(json_agg(json_build_array(
         product_id, id, product, name, price, currency,
         CASE WHEN {SALE_LASTS} THEN sale_price END, sale_last_day,
         CASE WHEN track_stock THEN on_hand - reserved END, has_terms
     ) ORDER BY category, product, product_id, position) AS text)
-    FROM listed WHERE (SELECT count(*) FROM listed) <= {MAX_LISTED_VARIANTS}
+    FROM listed WHERE (SELECT count(*) FROM listed) <= {max_variants}
 """  # noqa: S608 - constants
-"""The variants as JSON text, or null. It stops reading once the catalogue is too large."""
+
+
+CATALOGUE_SQL: Final = catalogue_sql(MAX_LISTED_VARIANTS)
 
 
 @lru_cache(maxsize=256)

@@ -12,6 +12,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     HistoryMessage,
     ShopFeatures,
 )
+from commerce_agent.application.ports.turns.small_catalogue import ListedVariant
 from commerce_agent.application.ports.turns.store import OpenTurn, TurnSnapshot
 from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
 from commerce_agent.domain.services.broadcasts.texts import broadcast_note
@@ -33,6 +34,10 @@ from commerce_agent.infrastructure.persistence.turns.questions import (
     QUESTIONS_SQL,
     to_pending_recap,
     to_sent_questions,
+)
+from commerce_agent.infrastructure.persistence.turns.small_catalogue import (
+    catalogue_sql,
+    to_catalogue,
 )
 from llm_worker.domain.services.known_models import transcription_model
 from llm_worker.domain.value_objects.provider import ProviderType
@@ -212,6 +217,10 @@ class SqlTurnSnapshotReader(TenantStore):
             has_mode=row["has_mode"],
             has_stale_state=row["has_stale_state"],
         )
+
+    async def catalogue(self, max_variants: int) -> tuple[ListedVariant, ...]:
+        query = text(catalogue_sql(max_variants))
+        return to_catalogue(await self._connection.scalar(query, {"tenant": self._tenant_id}))
 
     async def accepts_images(self, llm_config_name: str) -> bool:
         return bool(await self._connection.scalar(_MODEL, {"name": llm_config_name}))
