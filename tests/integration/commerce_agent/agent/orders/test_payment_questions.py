@@ -10,10 +10,11 @@ from commerce_agent.application.services.payment_questions import (
     wait_for_staff,
 )
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
-from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from shared.kernel.money import Money
 from tests.support.commerce.coffee_chat import OK
 from tests.support.commerce.coffee_chat import coffee as coffee
+from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.fakes.scripted_model import asks
 
 REMINDER = "Mohon bayar"
@@ -96,6 +97,7 @@ async def test_the_agent_says_that_staff_check_and_its_deadline_holds(coffee):
 
 
 async def test_a_link_that_closed_during_the_wait_is_renewed(coffee, provider):
+    await offer_every_method(coffee.uow, coffee.chat_env.tenant, methods=(PaymentMethod.LINK,))
     order = await ordered(coffee, "link")
     assert await coffee.at(order.expires_at, hours=1) == ""
 
