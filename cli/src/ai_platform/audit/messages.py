@@ -75,6 +75,10 @@ RULES = (
               AND NOT EXISTS (
                   SELECT FROM messages o WHERE o.tenant_id = m.tenant_id
                   AND o.id = m.answered_by AND o.direction = 'out')
+              AND NOT EXISTS (  -- staff resolved the chat without a reply
+                  SELECT FROM conversations c WHERE c.tenant_id = m.tenant_id
+                  AND c.id = m.conversation_id AND c.attended_at >= m.received_at
+                  AND m.answered_how = 'person' AND m.answered_by IS NULL)
             """,
     ),
     Rule(

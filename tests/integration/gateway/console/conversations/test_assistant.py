@@ -221,7 +221,7 @@ async def test_no_help_reads_a_chat_against_the_ai_mode(chat, gateway_db, shop):
 
 async def test_a_chat_says_that_the_ai_mode_leaves_it_to_her(chat, owner, gateway_db, shop):
     await gateway_db.execute(
-        "UPDATE conversations SET first_unanswered_at = now() WHERE id = $1", chat.id
+        "UPDATE conversations SET owner = 'ai', first_unanswered_at = now() WHERE id = $1", chat.id
     )
     await chat.rest("PATCH", f"/channels/{shop.channel_id}", {"ai_mode": "assist"})
 

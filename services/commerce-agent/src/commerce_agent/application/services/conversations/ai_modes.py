@@ -97,7 +97,7 @@ async def follow_mode(
     channel = await uow.channels.get(conversation.channel_id)
     customer = await uow.customers.get(conversation.customer_id)
     is_waiting = has_new_message or conversation.first_unanswered_at is not None
-    active_until = conversation.attended_at and conversation.attended_at + STAFF_ACTIVE_FOR
+    active_until = conversation.staff_wrote_at and conversation.staff_wrote_at + STAFF_ACTIVE_FOR
     if chat_mode(channel, customer) is AiMode.AFTER_HOURS and not is_waiting:
         conversation.assist(at=at, until=None)  # or every chat would change owner twice a day
     elif active_until is not None and active_until > at:
