@@ -6,6 +6,7 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.ids import CustomerId, ProposalId, VariantId
 from shared.kernel.ids import ConversationId
@@ -44,6 +45,10 @@ class ProposalRepository(Protocol):
         self, variant_id: VariantId, start: datetime, end: datetime
     ) -> Sequence[Order]:
         """Read the sales of a variant that have no customer, as `orders_since` does."""
+        ...
+
+    async def has_booked(self, receipt: Payment) -> bool:
+        """Check whether a receipt is money that staff acknowledged in a chat."""
         ...
 
     def add(self, new: Proposal) -> None: ...

@@ -21,6 +21,7 @@ from commerce_agent.application.services.payments.escalations import (
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import (
     PROOF_WINDOW,
     PaymentProof,
@@ -29,7 +30,6 @@ from commerce_agent.domain.entities.payments.proof import (
     UnmatchedProof,
 )
 from commerce_agent.domain.events.payment_events import CustomerProofUnmatched
-from commerce_agent.domain.services.bank_lines.matching import MATCHER
 from commerce_agent.domain.services.orders.changes import is_change_void
 from commerce_agent.domain.services.payments.proof_matching import (
     Candidate,
@@ -39,8 +39,11 @@ from commerce_agent.domain.services.payments.proof_matching import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payments import ManualMethod
 
 _UNCHECKED_AFTER: Final = timedelta(days=1)
+_SAME_TRANSFER_WITHIN: Final = timedelta(hours=12)
+"""Less than a day, because a regular may pay the same every day."""
 _MAX_PROOFS: Final = 10
 """Of one order, and of one customer without an order."""
 
@@ -293,8 +296,10 @@ async def _add(
     at: datetime,
 ) -> None:
     proof = PaymentProof(**file._asdict(), order_id=order.id, created_at=sent_at)
-    if await _shows_confirmed_transfer(uow, file, order):
-        approved = replace(proof, status=ProofStatus.APPROVED, decided_by=MATCHER, decided_at=at)
+    if receipt := await _find_booked_transfer(uow, file, order):
+        approved = replace(
+            proof, status=ProofStatus.APPROVED, decided_by=receipt.recorded_by, decided_at=at
+        )
         await uow.payment_proofs.add(approved)
         return
     if not await uow.payment_proofs.add(proof):
@@ -305,21 +310,36 @@ async def _add(
     await uow.flush()  # the next order counts this one's reservation
 
 
-async def _shows_confirmed_transfer(uow: UnitOfWork, file: ProofFile, order: Order) -> bool:
-    """Check for the first receipt of a transfer that the bank has confirmed. Nobody need check it.
+async def _find_booked_transfer(uow: UnitOfWork, file: ProofFile, order: Order) -> Payment | None:
+    """Find the confirmed transfer of which this is the first proof. Nobody need check that.
 
     An unread file may show the next payment, unless the order is paid.
     """
-    confirmed = await confirmed_receipts(uow, order)
+    confirmed = await confirmed_receipts(uow, order) or await _acknowledged_receipts(uow, order)
     if not confirmed:
-        return False
+        return None
     latest = confirmed[-1]
     proofs = await uow.payment_proofs.of_order(order.id)
     if any(each.decided_at is None or each.decided_at >= latest.created_at for each in proofs):
-        return False
+        return None
     if file.read_amount:
-        return file.read_amount == latest.balance.captured
-    return order.status.is_paid
+        return latest if file.read_amount == latest.balance.captured else None
+    return latest if order.status.is_paid else None
+
+
+async def _acknowledged_receipts(uow: UnitOfWork, order: Order) -> list[Payment]:
+    """Return the recent transfers from proposals, except one that equals the next payment."""
+    if not order.paid:
+        return []
+    return [
+        receipt
+        for receipt in await uow.payments.receipts_of(order.id)
+        if receipt.status.has_money
+        and receipt.method != ManualMethod.CASH
+        and receipt.balance.captured != order.due_now.amount
+        and await uow.proposals.has_booked(receipt)
+        and (receipt.paid_at or receipt.created_at) > await uow.now() - _SAME_TRANSFER_WITHIN
+    ]
 
 
 async def _reserve_again(uow: UnitOfWork, order: Order) -> bool:

@@ -232,7 +232,7 @@ class ProposalService:
             [receipt] = await book_receipts(
                 uow, [(order, None)], method, review.total, acceptance.actor, options, self.rng
             )
-            proposal.close(ProposalStatus.ACCEPTED, at=at, recorded_as=receipt.id)
+            proposal.close(ProposalStatus.ACCEPTED, at=receipt.created_at, recorded_as=receipt.id)
             await uow.commit()
         return proposal
 

@@ -45,7 +45,10 @@ class Candidate:
         order = self.order
         _, now, rest = dues_of(order)
         total = order.total.amount
-        return self._also_without_fees({now, rest, total, order.deposit, total - order.deposit})
+        amounts = {now, rest, total, order.deposit, total - order.deposit}
+        if order.is_recorded:  # staff may have asked for any part in the chat
+            amounts.add(order.paid)
+        return self._also_without_fees(amounts)
 
     def _also_without_fees(self, amounts: set[int]) -> set[int]:
         order = self.order

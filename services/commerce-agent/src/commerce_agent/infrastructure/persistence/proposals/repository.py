@@ -11,6 +11,7 @@ from sqlalchemy import ColumnElement, RowMapping, Select, exists, func, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalContent
 from commerce_agent.domain.entities.proposals.proposal import (
     Proposal,
@@ -68,6 +69,11 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
             .where(proposals.c.status.in_(_RECORDED))
         )
         return dict((await self._connection.execute(query)).all())
+
+    async def has_booked(self, receipt: Payment) -> bool:
+        query = select(proposals.c.id).filter_by(tenant_id=self._tenant_id, recorded_as=receipt.id)
+        since_booking = query.where(proposals.c.decided_at >= receipt.created_at)  # for the index
+        return await self._connection.scalar(since_booking) is not None
 
     async def current_order(self, order_id: UUID) -> Order | None:
         current = None

@@ -14,7 +14,11 @@ from commerce_agent.application.services.proposals.service import Acceptance, Pr
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedPayment
-from commerce_agent.domain.entities.proposals.proposal import ProposalWaits
+from commerce_agent.domain.entities.proposals.proposal import (
+    PossibleDuplicate,
+    ProposalTotalChanged,
+    ProposalWaits,
+)
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
@@ -36,6 +40,7 @@ from gateway.interface.console.orders.recording import (
 from gateway.interface.console.proposals.cards import load_cards
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from gateway.interface.schemas.common import Cursor
 from gateway.wiring.container import SetupServices
@@ -119,8 +124,11 @@ async def accept_proposal(
         paid_into=form.paid_into or None,
         notify=form.notify,
     )
-    with stock_errors():
-        proposal = await proposals.accept(view.tenant_id, proposal_id, acceptance)
+    try:
+        with stock_errors():
+            proposal = await proposals.accept(view.tenant_id, proposal_id, acceptance)
+    except (ProposalTotalChanged, PossibleDuplicate) as error:
+        return done(error_message(error))  # unlike a refusal, this draws the changed card
     messages = {
         ProposalKind.ORDER: _("The order is recorded."),
         ProposalKind.PAYMENT: _("The payment is recorded."),

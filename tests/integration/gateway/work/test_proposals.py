@@ -1,0 +1,412 @@
+"""Staff record a proposal once, with their own rights and without a message to the customer."""
+
+import asyncio
+from datetime import timedelta
+from urllib.parse import unquote
+from uuid import UUID
+
+import pytest
+import pytest_asyncio
+
+from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.notifications.orders import OrderNotifier
+from commerce_agent.domain.entities.proposals.content import ProposedPayment, ProposedReply
+from commerce_agent.domain.entities.proposals.proposal import (
+    PossibleDuplicate,
+    ProposalTotalChanged,
+)
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.infrastructure.persistence.retention import SqlRetention
+from shared.kernel.clock import utc_now
+from shared.kernel.money import Money
+from shared.messaging.port import Queue
+from shared.messaging.rows import QueueRows
+from tests.support import rows
+from tests.support.browser import open_browser
+from tests.support.console import PHONE, page_problems
+from tests.support.gateway.console import console_member, text_of
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.served import served
+from tests.support.gateway.work import ACCOUNT, Unheard, lines_of, send_proof
+
+PAGE = "/console/proposals"
+
+
+def rp(amount):
+    return Money(amount, "IDR")
+
+
+class Sale:
+    """One customer's chat, whose proposals the owner decides in the console."""
+
+    def __init__(self, http, work, owner, chat, customer):
+        self.http = http
+        self.work = work
+        self.owner = owner
+        self.chat = chat
+        self.customer = customer
+        self.paid_at = utc_now() - timedelta(hours=1)
+        self.database = work.uow.args[0]
+
+    async def order(self, **fields):
+        return await self.work.proposed_order(self.chat, **fields)
+
+    async def payment(self, order_id, amount=None, method="cash", before=0, quoted_ids=()):
+        content = ProposedPayment(
+            order_id=UUID(str(order_id)),
+            amount=amount and rp(amount),
+            method=method and ManualMethod(method),
+            paid_at=self.paid_at,
+            paid_before=rp(before),
+        )
+        return await self.work.propose(self.chat, content, quoted_ids)
+
+    async def by_hand(self, quantity=2):
+        items = [self.work._items["GAMIS-M"] | {"quantity": quantity}]
+        body = {"customer_id": self.customer, "items": items, "payment_method": "bank_transfer"}
+        return await self.work.must(
+            "POST", "/orders/place", body | {"delivery": {"method": "pick_up"}}
+        )
+
+    async def tap(self, proposal, action="accept", member=None, **form):
+        """Return "done", or the code of the refusal."""
+        url = f"{PAGE}/{proposal}/{action}"
+        response = await self.http.post(url, data=form, headers=member or self.owner)
+        if "x-done" not in response.headers:
+            return response.json()["code"]
+        redrawn = {each.message: each.code for each in (PossibleDuplicate, ProposalTotalChanged)}
+        return redrawn.get(unquote(response.headers["x-done"]), "done")
+
+    async def page(self, url=PAGE):
+        return await text_of(self.http, url, self.owner)
+
+    async def stored(self, table, columns):
+        query = f"SELECT {columns} FROM {table} WHERE tenant_id = $1 ORDER BY id"
+        found = await self.work.db.fetch(query, self.work.shop.id)
+        return [tuple(row) if len(row) > 1 else row[0] for row in found]
+
+    async def books(self):
+        return await self.stored("orders", "total, paid")
+
+    async def run_tasks(self):
+        handlers = {"order.notice": OrderNotifier, "order.follow_up": OrderFollowUp}
+        await self.work.db.execute(
+            "UPDATE queue_messages SET available_at = platform_now() WHERE kind = 'order.follow_up'"
+        )
+        queue = QueueRows(self.database, lease=timedelta(seconds=30))
+        while claims := (await queue.claim_due(Queue.CRM_TASKS, 100)).claims:
+            for claim in claims:
+                if claim.kind in handlers and claim.tenant_id == self.work.shop.id:
+                    await handlers[claim.kind](self.work.uow, Unheard()).handle(claim)
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def sale(http, work, owner):
+    customer = await work.customer()
+    chat = await work.chat({"customer_id": customer})
+    await rows.an_inbound(work.db, chat)
+    return Sale(http, work, owner, chat, customer)
+
+
+@pytest.mark.quick
+async def test_two_taps_record_an_order_and_its_payment_once_and_silently(sale):
+    said = await rows.an_inbound(sale.work.db, sale.chat, body="gamis 2 ya bu")
+    order = await sale.order(price=rp(90_000), stated_total=rp(185_000), quoted_ids=(said,))
+    payment = await sale.payment(order)
+    page = await sale.page()
+    assert "gamis 2 ya bu" in page
+    assert "Rp90.000 as agreed, usually Rp100.000" in page
+    assert "the chat says Rp185.000, but Rp180.000" in page
+    assert lines_of(await sale.page("/console/home")) == {"Sales to record": 2}
+    assert await sale.tap(payment) == "proposal_waits"
+
+    for proposal in (order, payment):
+        taps = await asyncio.gather(*(sale.tap(proposal, total=180_000) for _ in range(3)))
+        assert sorted(taps) == ["done", "proposal_decided", "proposal_decided"]
+    await sale.run_tasks()
+
+    assert await sale.books() == [(180_000, 180_000)]
+    assert await sale.stored("payments", "method, paid_at") == [("cash", sale.paid_at)]
+    assert await sale.stored("sends", "body") == []
+    assert "2 / 2" in await sale.page("/console/ai")
+
+
+async def test_a_refused_proposal_stays_open(sale):
+    order = await sale.order()
+    too_many = await sale.order(quantity=51)
+    assert "Not enough stock of GAMIS-M: 50 left" in await sale.page()
+    assert await sale.tap(too_many) != "done"
+    assert await sale.tap(order, total=190_000) == "proposal_total_changed"
+
+    await sale.work.db.execute(
+        "UPDATE conversations SET reading_due_at = now() WHERE id = $1", sale.chat.id
+    )
+
+    assert await sale.tap(order) == "proposal_outdated"
+    assert "Chats still to be read: 1" in await sale.page()
+    assert await sale.stored("proposals", "status") == ["open", "open"]
+    assert await sale.books() == []
+
+
+@pytest.mark.parametrize("is_recorded_first", [True, False])
+async def test_an_order_made_by_hand_ends_one_proposal_and_takes_its_payment(
+    sale, is_recorded_first
+):
+    if is_recorded_first:
+        await sale.by_hand()
+    first = await sale.order()
+    payment = await sale.payment(first)
+    second = await sale.order()
+    if not is_recorded_first:
+        await sale.by_hand()
+        assert await sale.tap(first) == "proposal_recorded"
+        await sale.run_tasks()
+
+    assert await sale.stored("proposals", "status") == ["recorded_elsewhere", "open", "open"]
+    assert [await sale.tap(payment), await sale.tap(second)] == ["done", "done"]
+    assert sorted(await sale.books()) == [(200_000, 0), (200_000, 200_000)]
+
+
+@pytest.mark.parametrize("is_same", [True, False])
+async def test_staff_are_asked_about_a_similar_order(sale, is_same):
+    order = await sale.order()
+    payment = await sale.payment(order)
+    other = await sale.by_hand(3)
+    assert await sale.tap(order) == "possible_duplicate"
+    assert other["number"] in await sale.page()
+
+    if is_same:
+        await sale.tap(order, f"dismiss?same_as={other['id']}")
+    else:
+        await sale.tap(order, distinct_from=other["id"])
+    await sale.tap(payment)
+
+    assert await sale.books() == (
+        [(300_000, 300_000)] if is_same else [(200_000, 200_000), (300_000, 0)]
+    )
+
+
+async def test_two_equal_proposals_are_two_sales(sale):
+    orders = [await sale.order(), await sale.order()]
+    assert [await sale.tap(each) for each in orders] == ["done", "done"]
+    assert len(await sale.books()) == 2
+
+
+async def test_a_payment_waits_for_a_proposed_change_of_its_order(sale):
+    original = await sale.by_hand()
+    change = await sale.order(quantity=3, replaces=UUID(original["id"]))
+    payment = await sale.payment(original["id"])
+
+    assert await sale.tap(payment) == "proposal_waits"
+    assert [await sale.tap(change), await sale.tap(payment)] == ["done", "done"]
+    await sale.run_tasks()
+
+    assert await sale.books() == [(200_000, 0), (300_000, 300_000)]
+    assert await sale.stored("sends", "body") == []
+
+
+@pytest.mark.parametrize(
+    ("by_hand", "outcome"),
+    [(None, "proposal_decided"), (50_000, "proposal_decided"), (30_000, "possible_duplicate")],
+)
+async def test_money_recorded_by_hand_is_not_booked_again(sale, by_hand, outcome):
+    order = await sale.by_hand()
+    payment = await sale.payment(order["id"], 50_000)
+    await sale.work.pay(order, by_hand)
+    await sale.run_tasks()
+
+    assert await sale.tap(payment) == outcome
+    assert ("Is it the same?" in await sale.page()) == (outcome == "possible_duplicate")
+
+
+async def test_a_deposit_and_an_equal_rest_are_two_payments(sale):
+    order = await sale.order(on_credit=True, is_handed_over=True)
+    deposit = await sale.payment(order, 100_000, "bank_transfer")
+    rest = await sale.payment(order, method=None)
+    await sale.tap(order)
+
+    assert await sale.tap(rest, method="qris") == "proposal_waits"
+    await sale.tap(deposit)
+    assert await sale.tap(rest) == "bad_receipt"
+    await sale.tap(rest, method="qris")
+
+    assert await sale.stored("payments", "method, amount") == [
+        ("bank_transfer", 100_000),
+        ("qris", 100_000),
+    ]
+
+
+@pytest.mark.parametrize("notify", [True, False])
+@pytest.mark.parametrize("amount", [None, 50_000])
+async def test_a_payment_settles_the_proof_and_is_announced_only_on_request(sale, notify, amount):
+    order = await sale.by_hand()
+    await sale.work.proof(order)
+
+    await sale.tap(await sale.payment(order["id"], amount, "bank_transfer"), notify=notify)
+    await sale.run_tasks()
+
+    assert await sale.stored("payment_proofs", "status") == ["approved"]
+    assert len(await sale.stored("sends", "body")) == notify
+
+
+@pytest.mark.parametrize(("amount", "waits"), [(200_000, False), (50_000, False), (100_000, True)])
+async def test_a_later_proof_is_work_only_if_it_may_show_the_rest(sale, work, amount, waits):
+    order = await sale.order()
+    await sale.tap(order)
+    await sale.tap(await sale.payment(order, amount, "bank_transfer"))
+
+    await send_proof(work.uow, work.shop.id, UUID(sale.customer), claimed=True, amount=amount)
+
+    assert ("Payments to check" in lines_of(await sale.page("/console/home"))) == waits
+    assert await sale.books() == [(200_000, amount)]
+
+
+async def test_a_later_bank_line_explains_the_accepted_deposit(sale):
+    order = await sale.by_hand()
+    await sale.tap(await sale.payment(order["id"], 100_000, "bank_transfer"))
+
+    line = {"id": "1", "account_number": ACCOUNT["number"], "booked_at": sale.paid_at.isoformat()}
+    line["amount"] = {"amount": 100_000, "currency": "IDR"}
+    await sale.work.must("POST", "/bank-lines", {"lines": [line]})
+
+    [receipt] = await sale.stored("payments", "id")
+    assert await sale.work.db.fetchval(
+        "SELECT true FROM bank_line_links WHERE entry_id = $1", receipt
+    )
+
+
+@pytest.mark.parametrize("state", ["expired", "sent_cod"])
+async def test_a_payment_pays_an_expired_or_cod_order(sale, work, state):
+    order = await work.placed(method="cod" if state == "sent_cod" else "bank_transfer")
+    sale.chat = await work.chat(order)
+    payment = await sale.payment(order["id"])
+    if state == "sent_cod":
+        await work.must("POST", f"/orders/{order['id']}/ship", {})
+    else:
+        async with work.uow(work.shop.id) as uow:
+            placed = await uow.orders.get(UUID(order["id"]))
+            placed.expire(at=placed.expires_at)
+            await uow.stock.release(placed)
+            await uow.commit()
+
+    assert await sale.tap(payment) == "done"
+    assert await sale.stored("orders", "total - paid") == [0]
+
+
+async def test_too_much_money_is_edited_in_the_usual_dialog(sale):
+    payment = await sale.payment((await sale.by_hand())["id"], 250_000)
+    assert await sale.tap(payment) == "amount_too_high"
+    assert 'value="250.000"' in await sale.page(f"{PAGE}/{payment}/payment")
+
+    taps = [await sale.tap(payment, "payment", method="qris", amount="200000") for _ in range(2)]
+    await sale.run_tasks()
+
+    assert taps == ["done", "proposal_decided"]
+    assert await sale.stored("payments", "method, paid_at") == [("qris", sale.paid_at)]
+    assert await sale.stored("proposals", "status") == ["edited"]
+    assert await sale.stored("sends", "body") == []
+
+
+async def test_a_member_needs_the_rights_of_the_same_action_by_hand(sale, http, work):
+    _, agent = await console_member(work.db, work.shop, "agent")
+    _, limited = await console_member(work.db, work.shop, "agent", sees="own")
+    cheaper = await sale.order(price=rp(90_000))
+    usual = await sale.order(price=rp(100_000))
+    transfer = await sale.payment(usual, method="bank_transfer")
+
+    assert "Nothing to record" in await text_of(http, PAGE, limited)
+    assert await sale.tap(usual, member=limited) == "proposal_not_found"
+    assert "waits for a member" in await text_of(http, PAGE, agent)
+    assert await sale.tap(cheaper, member=agent) == "right_missing"
+    assert await sale.tap(usual, member=agent) == "done"
+    assert await sale.tap(transfer, member=agent) == "scope_missing"
+
+
+async def test_rest_lists_accepts_and_dismisses(sale, work):
+    order = await sale.order(price=rp(90_000))
+    await sale.payment(order)
+    reply = await work.propose(sale.chat, ProposedReply("Ada, Kak"))
+
+    first, second, third = (await work.must("GET", "/proposals"))["data"]
+    assert first["review"]["total"]["amount"] == 180_000
+    assert (second["review"]["obstacle"], third["text"]) == ("proposal_waits", "Ada, Kak")
+    await work.must("POST", f"/proposals/{order}/dismiss", {})
+    assert lines_of(await sale.page("/console/home")) == {}
+    await work.must("POST", f"/proposals/{reply}/accept", {})
+
+    assert await sale.stored("proposals", "status") == ["dismissed", "dismissed", "accepted"]
+    assert await sale.stored("sends", "kind, body") == [("staff", "Ada, Kak")]
+    events = await sale.stored("domain_events", "name")
+    assert events.count("proposal.created") == events.count("proposal.closed") == 3
+
+
+async def test_a_merged_chat_keeps_its_proposal_and_its_due_reading(sale, work):
+    order = await sale.order()
+    await work.db.execute(
+        "UPDATE conversations SET reading_due_at = now() WHERE id = $1", sale.chat.id
+    )
+    other = await work.customer()
+    kept = await work.chat({"customer_id": other})
+
+    await CustomerService(work.uow, utc_now).merge(work.shop.id, UUID(other), UUID(sale.customer))
+
+    assert await sale.tap(order) == "proposal_outdated"
+    assert ("conversation.reading", str(kept.id)) in await sale.stored(
+        "queue_messages", "kind, key"
+    )
+    assert "x-done" in (await sale.http.post(f"{PAGE}/read", headers=sale.owner)).headers
+
+
+async def test_retention_keeps_a_chat_with_open_proposals(sale):
+    order = await sale.order()
+    payment = await sale.payment(order)
+    for proposal, left in ((order, 2), (payment, 0)):
+        await sale.tap(proposal)
+        await sale.work.db.execute(
+            "UPDATE proposals SET decided_at = decided_at - interval '91 days'"
+        )
+        await SqlRetention(sale.database, {"journals": 90}).remove_expired()
+        assert len(await sale.stored("proposals", "id")) == left
+
+
+async def test_the_page_says_why_nothing_is_proposed(sale, work):
+    assert PAGE not in await sale.page("/console/home")
+    await work.db.execute(
+        "UPDATE channels SET ai_mode = 'assist', awaits_private_contacts = true WHERE id = $1",
+        work.shop.channel_id,
+    )
+    assert PAGE in await sale.page("/console/home")
+    assert "ticked its private contacts" in await sale.page()
+
+    await work.must("PUT", "/proposal-settings", {"enabled": False})
+    assert "they are switched off" in await sale.page()
+    await sale.http.post(f"{PAGE}/switch", data={"is_on": True}, headers=sale.owner)
+    assert await work.must("GET", "/proposal-settings") == {"enabled": True}
+    assert "The demo model cannot read chats" in await sale.page()
+
+
+@pytest.mark.browser
+async def test_she_clears_the_page_and_edits_a_reply_on_a_phone(sale, work, owner, tmp_path):
+    said = await rows.an_inbound(work.db, sale.chat, body="Jadi gamis M 2 ya bu, 90 aja ya")
+    order = await sale.order(price=rp(90_000), stated_total=rp(185_000), quoted_ids=(said,))
+    await sale.payment(order, method=None)
+    await work.proposed_order(await work.chat(await work.placed()))
+    async with open_browser() as browser, served(work.db, media_dir=tmp_path) as url:
+        context = await browser.new_context(viewport=PHONE, locale="id", service_workers="block")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        await page.goto(f"{url}/console/inbox/{sale.chat.id}")
+        await work.propose(sale.chat, ProposedReply("Ada, Kak"))
+        await page.locator("[data-proposed-reply]").click()
+        assert await page.locator("#composer textarea").input_value() == "Ada, Kak"
+
+        await page.goto(url + PAGE)
+        assert not await page_problems(page)
+        await page.get_by_role("button", name="Catat", exact=True).click()
+        await page.get_by_role("button", name="Tunai").click()
+        await page.get_by_role("button", name="Beda, catat juga").click()
+        await page.get_by_text("Tidak ada yang perlu dicatat").wait_for()
+
+    assert (await sale.books())[0] == (180_000, 180_000)
