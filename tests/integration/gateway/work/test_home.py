@@ -39,6 +39,8 @@ async def cause_everything(work):
     await work.transfer()
     await work.proposed_order()
     await work.late_payout()
+    sale = await work.placed()
+    await work.db.execute("UPDATE orders SET is_recorded = true WHERE id = $1", sale["id"])
     await work.placed(method="cash")
     await work.paid(("KEBAYA-M", 1))
     cod = await work.placed(method="cod")

@@ -692,10 +692,34 @@ CASH: Final = WorkKind(
     keeps_customer_waiting=False,
 )
 
+UNPAID_SALES: Final = WorkKind(
+    name="unpaid_sales",
+    items=items_of(
+        orders,
+        _sql("status = 'confirmed'"),
+        orders.c.is_recorded,
+        ~(orders.c.is_on_credit | orders.c.awaits_cash) | orders.c.awaits_deposit,
+        orders.c.proof_at.is_(None),
+        opened_at=orders.c.confirmed_at,
+        is_test=orders.c.is_test,
+        alerts=Alerts.NONE,
+    ),
+    english=Wording("Recorded sales not paid yet", "They keep their stock until you cancel them."),
+    indonesian=Wording(
+        "Penjualan tercatat yang belum dibayar", "Stoknya ditahan sampai Anda membatalkannya."
+    ),
+    icon="orders",
+    item_url="/console/orders/{id}",
+    list_url="/console/orders?tab=unpaid",
+    is_upcoming=True,
+    right=Right.MANAGE_ORDERS,
+    keeps_customer_waiting=False,
+)
+
 KINDS: Final = (
     *(MODEL_FAILURES, CHATS, ANSWERS, DEALS, APPROVALS, AGREED_ORDERS),
     *(PROOFS, TRANSFERS, PAYMENT_QUESTIONS, REQUESTS),
     *(FAILED_BOOKINGS, PARCELS, PICK_UPS, RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS, TICKETS),
-    *(PROPOSALS, LATER_ORDERS, CASH),
+    *(PROPOSALS, LATER_ORDERS, CASH, UNPAID_SALES),
 )
 """In the order of Home."""
