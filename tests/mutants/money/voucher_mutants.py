@@ -9,7 +9,7 @@ DISCOUNTS = (
         name="voucher-not-rechecked",
         breaks="everybody who saw a recap gets a voucher's last use",
         file=f"{AGENT}/application/services/orders/transitions.py",
-        old="    await take_voucher_use(uow, order, at=at)\n",
+        old="    await take_voucher_use(uow, order, at=placed_at or at)\n",
         new="",
         tests=(
             "tests/integration/commerce_agent/vouchers/test_vouchers.py"
