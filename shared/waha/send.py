@@ -70,6 +70,16 @@ class WahaSender:
             "/api/sendSeen", chat, {"messageIds": ids} if ids else {}, _AUXILIARY_TIMEOUT
         )
 
+    async def mark_unread(self, chat: str) -> None:
+        """Mark the chat as unread on the shop's phone. The customer sees nothing of it."""
+        path = f"/api/{quote(self._session, safe='')}/chats/{quote(chat, safe='')}/unread"
+        await self._request("POST", path, None, _AUXILIARY_TIMEOUT)
+
+    async def go_offline(self) -> None:
+        """End the session's online presence, during which the phone gets no notifications."""
+        path = f"/api/{quote(self._session, safe='')}/presence"
+        await self._request("POST", path, {"presence": "offline"}, _AUXILIARY_TIMEOUT)
+
     async def start_typing(self, chat: str) -> None:
         await self._post("/api/startTyping", chat, {}, _AUXILIARY_TIMEOUT)
 

@@ -101,6 +101,16 @@ def config_with_engine_events(
     return {**present, "webhooks": subscribed}
 
 
+def config_staying_offline(
+    present: Mapping[str, Any], *, engine: str | None
+) -> dict[str, Any] | None:
+    """Keep NOWEB from going online when it connects. Return ``None`` if nothing has to change."""
+    noweb = as_dict(present.get("noweb"))
+    if engine != "NOWEB" or noweb.get("markOnline") is False:
+        return None
+    return {**present, "noweb": {**noweb, "markOnline": False}}
+
+
 def _is_ours(webhook: Any, target: WebhookTarget) -> bool:
     """Check whether a webhook's URL ends with the target's tenant and channel ids."""
     url = dig(webhook, "url")

@@ -157,6 +157,8 @@ class FakeSession:
     """False if GOWS has lost its socket unnoticed: the status stays, and sends answer 500."""
     after_restart: str = "WORKING"
     """``STARTING`` for a session that a restart does not help."""
+    presence: str = "offline"
+    """Each call that reaches WhatsApp sets it to ``online``. The 25 seconds do not pass here."""
     history: defaultdict[str, list[Json]] = field(default_factory=lambda: defaultdict(list))
     """Its own messages by chat. It also sees those of `FakeWaha.remember`."""
     contacts: dict[str, Json] = field(default_factory=dict)
@@ -409,6 +411,11 @@ class FakeWaha:
                 return await self._send(call, kind)
             case "POST", ["sendSeen" | "startTyping" | "stopTyping"]:
                 return self._needs_phone(call) or _json(201, {"result": True})
+            case "POST", [session, "presence"]:
+                return self._set_presence(call, session)
+            case "POST", [session, "chats", _, "unread"]:
+                self.sessions[session].presence = "online"
+                return _json(201, {})
             case "GET", ["server", "version"]:
                 return _json(200, {"version": self.version, "engine": self.engine, "tier": "CORE"})
             case _, ["sessions", *rest]:
@@ -437,6 +444,12 @@ class FakeWaha:
                 return self._chats(call, self._history_of(session), rest)
         return _json(404, {"message": f"Cannot {call.method} {call.path}", "statusCode": 404})
 
+    def _set_presence(self, call: WahaCall, session: str) -> _Answer:
+        if call.json.get("presence") not in ("online", "offline") or call.chat:
+            return _json(400, _error(call, 400))
+        self.sessions[session].presence = call.json["presence"]
+        return _Answer(201, b"")
+
     def _old_refusal(self, steps: list[str]) -> str | None:
         match steps:
             case ["sendImage" | "sendFile" | "sendVoice" | "sendVideo"]:
@@ -451,6 +464,7 @@ class FakeWaha:
         session = str(call.json.get("session", "default"))
         status = None if session in self.unknown_sessions else self.sessions[session].status
         if status == "WORKING":
+            self.sessions[session].presence = "online"
             return None
         body = {
             "error": "Session status is not as expected. Try again later or restart the session",

@@ -61,13 +61,17 @@ class OutgoingMessage:
     doomed: bool
     """True if a claim would reject the message, so the typing indicator is skipped."""
     unread: tuple[str, ...]
-    """Native ids of the customer's last messages, newest first."""
+    """Native ids of the customer's messages that get a read receipt, newest first."""
     choices: Choices | None = None
     """Buttons or a list. On a channel without buttons, ``body`` already lists them."""
     follows_unconfirmed: bool = False
     """The message before it went out moments ago and has not reached the phone yet."""
     quotes_own: bool = False
     """``reply_to`` is a message of the shop, not of the customer."""
+    has_mode: bool = False
+    """The chat has an AI mode, so the owner relies on her phone's unread marks and sounds."""
+    needs_staff: bool = False
+    """The customer waits for staff. It is read only for a chat that has a mode."""
 
     @property
     def capabilities(self) -> Capabilities:
@@ -91,6 +95,15 @@ class OutgoingMessage:
     @property
     def is_broadcast(self) -> bool:
         return self.kind == "broadcast"
+
+    @property
+    def marks_read(self) -> bool:
+        return bool(self.unread) if self.has_mode else not self.is_broadcast
+
+    @property
+    def marks_unread(self) -> bool:
+        """True if the chat is marked unread afterwards, because sending may clear that mark."""
+        return self.needs_staff and self.kind != "staff"
 
     @property
     def yields_to_replies(self) -> bool:

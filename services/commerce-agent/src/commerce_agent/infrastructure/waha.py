@@ -37,7 +37,7 @@ from shared.waha.contents import media_path
 from shared.waha.errors import WahaRefused
 from shared.waha.identity import native_of
 from shared.waha.parsing import parse_message
-from shared.waha.session_config import config_with_engine_events
+from shared.waha.session_config import config_staying_offline, config_with_engine_events
 
 _API_KEY_HEADER: Final = "X-Api-Key"
 
@@ -45,7 +45,10 @@ _API_KEY_HEADER: Final = "X-Api-Key"
 class WahaChannelServer:
     """Implements `ChannelServer`."""
 
-    def __init__(self, client: WahaClient, tenant_id: TenantId | None = None) -> None:
+    def __init__(
+        self, client: WahaClient, tenant_id: TenantId | None = None, *, has_mode: bool = False
+    ) -> None:
+        self._has_mode = has_mode
         self._client = client
         self._tenant_id = tenant_id
 
@@ -68,6 +71,8 @@ class WahaChannelServer:
     def _completed_config(self, state: WahaSessionState) -> dict[str, Any] | None:
         if self._tenant_id is None:
             return None
+        if self._has_mode and (config := config_staying_offline(state.config, engine=state.engine)):
+            return config
         return config_with_engine_events(
             state.config, engine=state.engine, tenant_id=self._tenant_id
         )
@@ -126,7 +131,7 @@ class WahaChannelServers:
             yield None
             return
         async with self.client(tenant, channel) as client:
-            yield WahaChannelServer(client, tenant.id)
+            yield WahaChannelServer(client, tenant.id, has_mode=channel.ai_mode is not None)
 
     @asynccontextmanager
     async def client(self, tenant: Tenant, channel: Channel) -> AsyncIterator[WahaClient]:

@@ -38,6 +38,10 @@ class Channel(Protocol):
         """Send the message and return its native id, or ``None`` if the channel gave none."""
         ...
 
+    async def leave_chat(self, send: OutgoingMessage) -> None:
+        """Restore the unread mark and go offline after a send. It raises nothing."""
+        ...
+
     async def send_alert(self, chat: str, text: str) -> None:
         """Send a text that belongs to no conversation."""
         ...

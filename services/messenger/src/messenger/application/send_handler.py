@@ -117,6 +117,7 @@ class SendHandler:
             raise Postpone(_BLOCKED_DELAY)
         if result.outcome != ClaimOutcome.CLAIMED:
             await self._not_claimed(send, result.outcome)
+            await _leave_chat(send, channel)
             return
         assert result.number is not None
         late = self.monotonic() - claimed_at >= self.windows.claim.total_seconds()
@@ -124,6 +125,7 @@ class SendHandler:
             await self._not_sent(send, result.number, NotSent("the claim grew old"), _NOW)
             return
         await self._call(claim, result.replacement or send, channel, result.number, reserved_id)
+        await _leave_chat(send, channel)
 
     async def _release_claim(self, claim: Claim, send: OutgoingMessage) -> None:
         """Undo a claim whose commit is uncertain.
@@ -148,7 +150,7 @@ class SendHandler:
         if send.capabilities.pairing and channel.state not in ("working", "unknown"):
             await channel.ready()
             await self._report_state(send, "working")
-        if not send.is_broadcast:
+        if send.marks_read:
             with suppress(SendRefused, SendUnknown):
                 await channel.mark_read(send)
         if not send.is_broadcast or send.capabilities.ban_risk:
@@ -348,3 +350,8 @@ class SendHandler:
 
     def _count(self, send: OutgoingMessage, outcome: str) -> None:
         SENDS.labels(send.channel_kind, outcome).inc()
+
+
+async def _leave_chat(send: OutgoingMessage, channel: Channel | None) -> None:
+    if channel is not None and send.has_mode:
+        await channel.leave_chat(send)

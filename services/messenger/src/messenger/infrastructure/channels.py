@@ -90,6 +90,7 @@ class ChannelDirectory:
             media_from=self.media_from,
             media=self.media,
             problem=row["problem"],
+            has_mode=row["ai_mode"] is not None,
         )
 
     def _cloud(self, row: Any) -> Channel:

@@ -64,6 +64,9 @@ class CloudChannel:
             send.chat, content, reply_to=send.reply_to, callback_data=str(send.id)
         )
 
+    async def leave_chat(self, send: OutgoingMessage) -> None:
+        """Do nothing: Meta has neither a presence nor an unread mark."""
+
     async def send_alert(self, chat: str, text: str) -> None:
         await self._sender.send(chat, text_content(text))
 

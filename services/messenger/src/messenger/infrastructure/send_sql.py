@@ -7,9 +7,19 @@ message also marks its conversation: see `undelivered`.
 
 from sqlalchemy import text
 
+from shared.channels.waiting_sql import (
+    AWAITS_APPROVAL,
+    HAS_WAITING_DEAL,
+    HAS_WAITING_REQUEST,
+    IS_PROMISED_SQL,
+    NEEDS_PERSON_SQL,
+)
+
 LOAD = text(
     """
     SELECT s.*, c.address, ch.kind AS channel_kind,
+           coalesce(ch.ai_mode, (SELECT ai_mode FROM customers WHERE tenant_id = c.tenant_id
+                                 AND id = c.customer_id)) IS NOT NULL AS has_mode,
            platform_now() - s.created_at AS age,
            coalesce(platform_now() - s.claimed_at, interval '0') AS since_claim,
            coalesce(platform_now() - s.unknown_since, interval '0') AS unknown_for,
@@ -47,6 +57,28 @@ LOAD = text(
     WHERE s.tenant_id = :tenant AND s.id = :send
     """
 )
+
+READ_STATE = text(
+    f"""
+    SELECT ({NEEDS_PERSON_SQL}) OR ({IS_PROMISED_SQL})
+           OR (SELECT count(*) > 0 FROM orders o
+               WHERE o.tenant_id = :tenant AND o.customer_id = c.customer_id
+               AND (proof_at IS NOT NULL OR ({HAS_WAITING_DEAL}) OR ({HAS_WAITING_REQUEST})
+                    OR ({AWAITS_APPROVAL})
+                    OR (SELECT count(*) > 0 FROM returns WHERE tenant_id = :tenant
+                        AND order_id = o.id AND status = 'requested')))
+           OR (SELECT count(*) > 0 FROM unmatched_proofs WHERE tenant_id = :tenant
+               AND customer_id = c.customer_id AND dismissed_at IS NULL)
+           OR (SELECT count(*) > 0 FROM tickets WHERE tenant_id = :tenant
+               AND conversation_id = c.id AND status = 'open' AND replied_at IS NULL)
+           AS needs_staff,
+           ARRAY(SELECT native_id FROM messages WHERE tenant_id = :tenant AND answered_by = :reply
+                 AND answered_how = 'ai' AND kind = 'message' AND revoked_at IS NULL
+                 ORDER BY received_at DESC) AS answered
+    FROM conversations c WHERE c.tenant_id = :tenant AND c.id = :conversation
+    """  # noqa: S608 - constants
+)
+"""Whether the customer waits for staff, and the messages that an AI reply answers."""
 
 SLOT_CTES = """
     wanting AS (

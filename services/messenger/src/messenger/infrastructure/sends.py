@@ -1,7 +1,7 @@
 """Outgoing messages in PostgreSQL, with one short tenant transaction per step."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
@@ -49,6 +49,7 @@ _STATES = frozenset(
 _LATE_WAKE_UP = timedelta(milliseconds=500)
 
 _LOAD = SingleStatement("", sql.LOAD.text)
+_READ_STATE = SingleStatement("", sql.READ_STATE.text)
 _BUSY_FOR = SingleStatement("", sql.BUSY_FOR.text)
 # Nothing is sent before the claim, whose commit makes these two durable.
 _TAKE_SLOT = SingleStatement(sql.SLOT_CTES, sql.SLOT_WAIT, durable=False, gap=INTERVAL)
@@ -81,7 +82,18 @@ class SqlSendRepository:
 
     async def load(self, tenant_id: TenantId, send_id: SendId) -> OutgoingMessage | None:
         found = await _LOAD.commit(self.database, tenant_id, {"send": send_id})
-        return _outgoing(found[0]) if found else None
+        if not found:
+            return None
+        send = _outgoing(found[0])
+        return await self._with_read_state(send, found[0]["reply_id"]) if send.has_mode else send
+
+    async def _with_read_state(self, send: OutgoingMessage, reply_id: UUID) -> OutgoingMessage:
+        """Limit read receipts to what the AI has answered, in a chat that needs nobody."""
+        values = {"conversation": send.conversation_id, "reply": reply_id}
+        found = await _READ_STATE.commit(self.database, send.tenant_id, values)
+        if not found or found[0]["needs_staff"]:
+            return replace(send, unread=(), needs_staff=True)
+        return replace(send, unread=tuple(found[0]["answered"]))
 
     async def take_slot(self, send: OutgoingMessage, gap: timedelta) -> timedelta:
         statement = _BUSY_FOR if send.yields_to_replies else _TAKE_SLOT
@@ -340,4 +352,5 @@ def _outgoing(row: Mapping[Any, Any]) -> OutgoingMessage:
         choices=row["choices"] and Choices.from_json(row["choices"]),
         follows_unconfirmed=row["follows_unconfirmed"],
         quotes_own=row["quotes_own"],
+        has_mode=row["has_mode"],
     )

@@ -96,6 +96,9 @@ class SimulatorChannel:
         await self._publish(send, {"type": "changed"})
         return native_id
 
+    async def leave_chat(self, send: OutgoingMessage) -> None:
+        """Do nothing: a simulated number has no phone."""
+
     async def send_alert(self, chat: str, text: str) -> None:
         """Do nothing: members have no simulated phone."""
 

@@ -2,19 +2,20 @@
 
 import asyncio
 from base64 import b64decode, b64encode
-from collections.abc import Collection, Mapping
+from collections.abc import Awaitable, Collection, Mapping
 from datetime import datetime, timedelta
 from pathlib import PurePosixPath
 from typing import Any
 
 import httpx2
+import structlog
 
 from messenger.domain import OutgoingMessage
 from messenger.infrastructure.media import JPEG, MediaNotSupported, mimetype_of, path_of, point_of
 from shared.channels.errors import SENDS_FAILING, NotSent, SessionNotReady
 from shared.channels.events import MessageEvent
 from shared.channels.json_fields import Unreadable
-from shared.kernel.errors import Forbidden, Unavailable
+from shared.kernel.errors import DomainError, Forbidden, Unavailable
 from shared.media.conversion import is_normalized, to_jpeg
 from shared.media.folder import MediaStore
 from shared.media.kinds import image_type, is_opus, is_private, product_image_url
@@ -23,6 +24,8 @@ from shared.waha.client import WahaClient
 from shared.waha.errors import WahaUnauthorized
 from shared.waha.parsing import parse_message
 from shared.waha.send import VOICE_NOTE, WahaSender, full_id
+
+log = structlog.get_logger()
 
 _CLOCK_SKEW = timedelta(minutes=1)
 """The history search starts this long before the claim, to allow for clock skew."""
@@ -41,6 +44,7 @@ class WahaChannel:
         media_from: str,
         media: MediaStore,
         problem: str | None = None,
+        has_mode: bool = False,
     ) -> None:
         """Create the channel.
 
@@ -50,6 +54,7 @@ class WahaChannel:
         self._media = media
         self.state = state
         self._problem = problem
+        self._has_mode = has_mode
         self._media_from = media_from
         self._client = WahaClient(client, session)
         self._sender = WahaSender(client, session, call_timeout=call_timeout)
@@ -112,8 +117,15 @@ class WahaChannel:
                 )
         raise MediaNotSupported
 
+    async def leave_chat(self, send: OutgoingMessage) -> None:
+        if send.marks_unread:
+            await _log_failure(self._sender.mark_unread(send.chat))
+        await _log_failure(self._sender.go_offline())
+
     async def send_alert(self, chat: str, text: str) -> None:
         await self._sender.send_text(chat, text)
+        if self._has_mode:
+            await _log_failure(self._sender.go_offline())
 
     async def find(
         self, send: OutgoingMessage, since: datetime, taken: Collection[str]
@@ -182,3 +194,11 @@ def _same_text(message: MessageEvent, send: OutgoingMessage) -> bool:
     return (message.text or "").strip() == send.body.strip() and (
         send.attachment is None or "media" in message.content or "latitude" in message.content
     )
+
+
+async def _log_failure(call: Awaitable[None]) -> None:
+    """Make a call that needs no retry: Home lists the chat, and WAHA goes offline after 25 s."""
+    try:
+        await call
+    except DomainError as error:
+        log.warning("chat_not_left", code=error.code)

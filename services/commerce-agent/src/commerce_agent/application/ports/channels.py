@@ -32,7 +32,7 @@ class SessionState:
     status: str
     phone: str | None = None
     lacks_events: bool = False
-    """True if the session does not send every event that the platform needs."""
+    """True if the session lacks an event or a setting that the platform needs."""
 
 
 class ChannelServer(Protocol):

@@ -20,6 +20,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TSVECTOR, UUID
 
+from shared.channels.waiting_sql import IS_PROMISED_SQL, NEEDS_PERSON_SQL
 from shared.persistence.metadata import (
     NOW,
     belongs_to,
@@ -90,24 +91,6 @@ LAST_ACTIVITY_SQL = "coalesce(last_message_at, '1970-01-01 00:00:00+00'::timesta
 
 MET_SILENCE_SQL = "(answered_how = 'nothing_to_answer' and answered_by is not null)"
 """The AI has read the message and stayed silent. ``answered_by`` is its turn's ``reply_id``."""
-
-NEEDS_PERSON_SQL = (
-    "status = 'open' and (attention is not null or coalesce(waiting_since, first_unanswered_at)"
-    " is not null and (owner <> 'ai' or trouble is not null))"
-)
-"""The chat needs attention, or the customer waits and the AI will not or cannot answer.
-
-A partial index has this condition.
-"""
-
-IS_PROMISED_SQL = (
-    "status = 'open' and promised_at is not null"
-    " and promised_at >= coalesce(attended_at, promised_at)"
-)
-"""The customer waits for an answer that the AI promised. A partial index has this condition.
-
-Release 0.4.0 leaves ``promised_at`` when staff reply, and sets only ``attended_at``.
-"""
 
 HAS_AGREED_SQL = "status = 'open' and agreed_at is not null"
 

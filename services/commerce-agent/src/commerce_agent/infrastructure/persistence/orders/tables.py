@@ -17,6 +17,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
 from commerce_agent.domain.value_objects.order_status import OPEN_STATUSES, OrderStatus
+from shared.channels.waiting_sql import AWAITS_APPROVAL, HAS_WAITING_DEAL, HAS_WAITING_REQUEST
 from shared.persistence.metadata import belongs_to, metadata, sql_list, tenant_id, timestamp_column
 
 _IS_OPEN = f"status in ({sql_list(OPEN_STATUSES)})"
@@ -27,12 +28,7 @@ IS_STALE = (
 """True for an order that has changed since its derived columns or its due date were written."""
 IS_UNPAID = "outstanding > 0"
 HAS_RECIPIENT = "(delivery ->> 'recipient_name') <> '' or (delivery ->> 'recipient_phone') <> ''"
-HAS_WAITING_DEAL = "status = 'draft' and (deal ->> 'status') = 'waiting'"
-AWAITS_APPROVAL = "status = 'draft' and approval_requested_at is not null"
 HAS_PAYMENT_QUESTION = "status = 'confirmed' and payment_question_at is not null"
-HAS_WAITING_REQUEST = (
-    "requested is not null and coalesce(requested ->> 'status', 'waiting') = 'waiting'"
-)
 IS_COLLECTION_STALE = (
     # The first condition follows from the last, which the planner cannot estimate.
     "(awaits_remittance or courier_holds > 0) and not is_test"

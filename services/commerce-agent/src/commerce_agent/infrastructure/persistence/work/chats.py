@@ -5,13 +5,11 @@
 
 from typing import Final
 
-from commerce_agent.infrastructure.persistence.orders.tables import HAS_WAITING_DEAL
 from commerce_agent.infrastructure.persistence.tables import (
     HAS_AGREED_SQL,
-    IS_PROMISED_SQL,
-    NEEDS_PERSON_SQL,
 )
 from shared.channels.attention import Attention
+from shared.channels.waiting_sql import HAS_WAITING_DEAL, IS_PROMISED_SQL, NEEDS_PERSON_SQL
 
 # ruff: noqa: S608 - the conditions are built from constants
 

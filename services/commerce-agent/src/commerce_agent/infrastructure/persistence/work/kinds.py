@@ -66,10 +66,7 @@ from commerce_agent.infrastructure.persistence.orders.conditions import SENT
 from commerce_agent.infrastructure.persistence.orders.packing import waiting_orders
 from commerce_agent.infrastructure.persistence.orders.receivables import IS_OWED, is_overdue
 from commerce_agent.infrastructure.persistence.orders.tables import (
-    AWAITS_APPROVAL,
     HAS_PAYMENT_QUESTION,
-    HAS_WAITING_DEAL,
-    HAS_WAITING_REQUEST,
     orders,
 )
 from commerce_agent.infrastructure.persistence.payments.tables import (
@@ -97,6 +94,7 @@ from commerce_agent.infrastructure.persistence.work.model import (
     items_of,
 )
 from shared.channels.attention import Attention
+from shared.channels.waiting_sql import AWAITS_APPROVAL, HAS_WAITING_DEAL, HAS_WAITING_REQUEST
 from shared.persistence.tables import channels
 
 

@@ -22,6 +22,7 @@ from shared.waha.errors import WahaRefused, WahaUnavailable
 from shared.waha.recent_chats import RecentChat, read_recent_chats
 from shared.waha.session_config import (
     WebhookTarget,
+    config_staying_offline,
     config_with_engine_events,
     config_with_webhook,
     new_config,
@@ -250,14 +251,16 @@ class WhatsAppSessions:
 async def _configure(waha: WahaClient, number: _SessionContext) -> None:
     engine = (await waha.version()).engine
 
-    def with_events(config: Mapping[str, Any]) -> Mapping[str, Any]:
+    def completed(config: Mapping[str, Any]) -> Mapping[str, Any]:
+        if number.channel.ai_mode is not None:
+            config = config_staying_offline(config, engine=engine) or config
         tenant_id = number.channel.tenant_id
         return config_with_engine_events(config, engine=engine, tenant_id=tenant_id) or config
 
     current = await waha.config()
     if current is None:
-        current = dict(await _create(waha, with_events(new_config(number.target))))
-    wanted = with_events(config_with_webhook(current, number.target) or current)
+        current = dict(await _create(waha, completed(new_config(number.target))))
+    wanted = completed(config_with_webhook(current, number.target) or current)
     if wanted != current:
         await waha.replace_config(wanted)
 

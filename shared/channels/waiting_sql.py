@@ -1,0 +1,25 @@
+"""The conditions under which a customer waits for staff, for open work and for the messenger."""
+
+NEEDS_PERSON_SQL = (
+    "status = 'open' and (attention is not null or coalesce(waiting_since, first_unanswered_at)"
+    " is not null and (owner <> 'ai' or trouble is not null))"
+)
+"""The chat needs attention, or the customer waits and the AI will not or cannot answer.
+
+A partial index has this condition.
+"""
+
+IS_PROMISED_SQL = (
+    "status = 'open' and promised_at is not null"
+    " and promised_at >= coalesce(attended_at, promised_at)"
+)
+"""The customer waits for an answer that the AI promised. A partial index has this condition.
+
+Release 0.4.0 leaves ``promised_at`` when staff reply, and sets only ``attended_at``.
+"""
+
+HAS_WAITING_DEAL = "status = 'draft' and (deal ->> 'status') = 'waiting'"
+HAS_WAITING_REQUEST = (
+    "requested is not null and coalesce(requested ->> 'status', 'waiting') = 'waiting'"
+)
+AWAITS_APPROVAL = "status = 'draft' and approval_requested_at is not null"
