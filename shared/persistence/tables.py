@@ -127,6 +127,8 @@ channels = Table(
     timestamp_column("restarted_at"),
     timestamp_column("first_linked_at"),
     Column("mode_offer_dismissed", Boolean, nullable=False, server_default=text("false")),
+    Column("greeting_text", Text),
+    Column("away_text", Text),
     Column("ai_mode", Text),
     Column("allows_demo_model", Boolean, nullable=False, server_default=text("false")),
     Column("awaits_private_contacts", Boolean, nullable=False, server_default=text("false")),

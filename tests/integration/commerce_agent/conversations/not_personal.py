@@ -70,7 +70,7 @@ COLUMNS = {
     "channels": "ai_mode"
     " problem_detail name session base_url api_key_ciphertext webhook_secret_ciphertext"
     " previous_webhook_secret_ciphertext state phone gap_repair business_account_id"
-    " verify_token_ciphertext problem",
+    " verify_token_ciphertext problem greeting_text away_text",
     "embeddings": "corpus model digest",
     "heartbeats": "service",
     "image_features": "path keypoints thumbnail",

@@ -1,5 +1,6 @@
 """Read models of channels for the console and the REST API. They hold no secrets."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
@@ -27,6 +28,8 @@ class ChannelRow:
     version: int
     created_at: datetime
     is_test: bool = False
+    greeting_text: str | None = None
+    away_text: str | None = None
     business_account_id: str | None = None
     webhook_verified_at: datetime | None = None
     problem: str | None = None
@@ -41,6 +44,12 @@ class ChannelRow:
     @property
     def capabilities(self) -> Capabilities:
         return capabilities_of(self.kind)
+
+    @property
+    def awaits_auto_replies(self) -> bool:
+        """True while the owner is to be asked for her greeting and away texts."""
+        is_linked = self.active and self.capabilities.pairing and self.phone is not None
+        return is_linked and self.ai_mode is not None and self.greeting_text is None
 
     @property
     def phone_number_id(self) -> str | None:
@@ -63,6 +72,12 @@ class ChannelQueries(Protocol):
         ...
 
     async def traffic(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelTraffic: ...
+
+    async def likely_auto_replies(
+        self, tenant_id: TenantId, channel_id: ChannelId
+    ) -> Sequence[str]:
+        """List the texts that the phone sent at once in several chats, the most used first."""
+        ...
 
     async def list(
         self,

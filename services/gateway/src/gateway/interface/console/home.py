@@ -46,6 +46,7 @@ async def _attention(view: View) -> dict[str, Any]:
         "without_mode": [
             each for each in numbers if not (each.ai_mode or each.mode_offer_dismissed)
         ],
+        "without_auto_replies": [each for each in channels.data if each.awaits_auto_replies],
         "recovery_key": await view.recovery_key.is_open(view.session.session),
     }
 

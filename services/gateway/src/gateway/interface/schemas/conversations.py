@@ -199,7 +199,8 @@ class MessageResponse(ResponseBody):
         "`total` and `currency`. `title` names a product, and with `kind` describes unsupported "
         "content. `quoted` is the quoted message; `quoted.edit` marks an edit of it. "
         "`original_body` is the text before an edit overwrote it. `referral` describes an ad. "
-        "`automatic` marks the phone's greeting or away message (`instant` or `repeated`). "
+        "`automatic` marks the phone's greeting or away message "
+        "(`confirmed`, `instant` or `repeated`). "
         "`needs_no_reply` says why a late message needs none (`thanks`, `keyword` or `blocked`)."
     )
     state: str

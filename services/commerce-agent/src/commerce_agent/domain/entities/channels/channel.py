@@ -16,7 +16,7 @@ from commerce_agent.domain.events.tenant_events import (
 )
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.phone import Phone
-from commerce_agent.domain.value_objects.text import line
+from commerce_agent.domain.value_objects.text import line, paragraph
 from shared.channels.capabilities import Capabilities, capabilities_of
 from shared.channels.capabilities import ChannelKind as ChannelKind
 from shared.channels.errors import SENDS_FAILING
@@ -123,6 +123,9 @@ class Channel(Aggregate):
     """When its first phone was linked. ``None`` also if a release before 0.6.0 linked it."""
     mode_offer_dismissed: bool = False
     """True if Home no longer asks for a mode."""
+    greeting_text: str | None = None
+    away_text: str | None = None
+    """What the phone sends by itself. Empty if it is off; ``None`` until the owner confirms."""
     ai_mode: AiMode | None = None
     """``None`` until the owner chooses. The AI then answers everyone."""
     allows_demo_model: bool = False
@@ -417,6 +420,18 @@ class Channel(Aggregate):
                     tenant_id=self.tenant_id, occurred_at=at, channel_id=self.id, state=state.value
                 )
             )
+
+    @property
+    def auto_reply_texts(self) -> tuple[str, str] | None:
+        """The greeting and the away text, once the owner has confirmed them."""
+        if self.greeting_text is None or self.away_text is None:
+            return None
+        return (self.greeting_text, self.away_text)
+
+    def confirm_auto_replies(self, *, greeting_text: str, away_text: str) -> None:
+        """Store the only texts that the phone sends by itself. Raises `BadText`."""
+        self.greeting_text = paragraph(greeting_text, field="greeting_text")
+        self.away_text = paragraph(away_text, field="away_text")
 
     def record_handshake(self, *, at: datetime) -> None:
         """Note that Meta has verified the webhook."""

@@ -1,7 +1,7 @@
 """Detection of WhatsApp Business greeting and away messages, as opposed to staff typing.
 
-The phone sends both without a flag. An automatic reply is recognised by arriving faster than anyone
-can type it, or by repeating the same text across chats.
+The phone sends both without a flag. Until the owner confirms their texts, an automatic reply is
+recognised by arriving faster than anyone can type it, or by repeating the same text across chats.
 """
 
 from collections.abc import Sequence
@@ -11,12 +11,15 @@ from enum import StrEnum
 from typing import Final
 
 from commerce_agent.domain.value_objects.ids import MessageId
+from commerce_agent.domain.value_objects.text import tidy_line
 
 RECENT_TYPING_WINDOW: Final = timedelta(minutes=10)
 """A person who typed in a chat within this time is taken to be still there."""
 MAX_DELAY: Final = timedelta(minutes=2)
 """Maximum delay of a reply recognised by repetition, allowing for a poor connection."""
 
+MAX_DELAY_WITH_MODE: Final = timedelta(seconds=10)
+"""The same in a chat with a mode, where the owner sends her own phrases to many customers."""
 _MAX_SHORT_TEXT: Final = 25
 """A person with the chat open can send this many characters at once: "ada kak"."""
 _CHARACTERS_PER_SECOND: Final = 15
@@ -32,6 +35,7 @@ class AutoReply(StrEnum):
 
     INSTANT = "instant"
     REPEATED = "repeated"
+    CONFIRMED = "confirmed"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,14 +59,28 @@ class TextUse:
     """It was recognised as an instant reply."""
 
 
-def classify(reply: ChatLine, use: TextUse, recent: Sequence[ChatLine]) -> AutoReply | None:
+def match_confirmed(text: str, confirmed: Sequence[str]) -> AutoReply | None:
+    """Compare a text with those that the owner has confirmed, ignoring only white space."""
+    known = {_without_spaces(each) for each in confirmed if each}
+    return AutoReply.CONFIRMED if _without_spaces(text) in known else None
+
+
+def _without_spaces(text: str) -> str:
+    return "".join(tidy_line(text, longest=len(text)).split())
+
+
+def classify(
+    reply: ChatLine, use: TextUse, recent: Sequence[ChatLine], *, has_mode: bool = False
+) -> AutoReply | None:
     """Decide whether ``reply`` is automatic, given the chat's ``recent`` lines."""
     if reply.text is None:
+        return None
+    delay = _delay(reply, [line for line in recent if not line.from_shop])
+    if has_mode and (delay is None or delay > MAX_DELAY_WITH_MODE):
         return None
     is_short = len(reply.text) <= _MAX_SHORT_TEXT
     if use.was_instant and not is_short:
         return AutoReply.REPEATED
-    delay = _delay(reply, [line for line in recent if not line.from_shop])
     if delay is None:
         return None
     if is_short:

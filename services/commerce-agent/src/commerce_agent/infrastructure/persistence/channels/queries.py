@@ -1,18 +1,23 @@
 """SQL read queries for channels."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import select, text
+from sqlalchemy import exists, func, select, text
 
+from commerce_agent.application.ports.conversations.message_store import THROUGH_API
 from commerce_agent.application.queries.channel_queries import ChannelRow, ChannelTraffic
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.channels.channel import ChannelNotFound
+from commerce_agent.domain.services.inbound.auto_replies import MAX_DELAY_WITH_MODE
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.tables import messages
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import channels
 from shared.persistence.unit_of_work import Transaction
+
+_MAX_SEARCHED_MESSAGES = 1000
 
 _TRAFFIC = text(
     """
@@ -41,6 +46,33 @@ class SqlChannelQueries(SqlQueries):
             values = {"tenant": tenant_id, "channel": channel_id}
             row = (await tx.connection.execute(_TRAFFIC, values)).one()
         return ChannelTraffic(has_received=row.has_received, has_delivered=row.has_delivered)
+
+    async def likely_auto_replies(
+        self, tenant_id: TenantId, channel_id: ChannelId
+    ) -> Sequence[str]:
+        own = (
+            select(messages)
+            .filter_by(tenant_id=tenant_id, channel_id=channel_id, direction="out")
+            .order_by(messages.c.sent_at.desc())
+            .limit(_MAX_SEARCHED_MESSAGES)
+            .subquery()
+        )
+        is_prompt = exists().where(
+            messages.c.tenant_id == tenant_id,
+            messages.c.conversation_id == own.c.conversation_id,
+            messages.c.direction == "in",
+            messages.c.sent_at.between(own.c.sent_at - MAX_DELAY_WITH_MODE, own.c.sent_at),
+        )
+        chats = func.count(own.c.conversation_id.distinct())
+        query = (
+            select(own.c.body)
+            .where(own.c.content_type == "text", own.c.body.is_not(None))
+            .where(~own.c.content.has_key(THROUGH_API), is_prompt)
+            .group_by(own.c.body)
+            .having(chats > 1)
+            .order_by(chats.desc(), own.c.body)
+        )
+        return (await self._execute(tenant_id, query)).scalars().all()
 
     async def list(
         self,

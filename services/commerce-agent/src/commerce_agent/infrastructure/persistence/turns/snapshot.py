@@ -6,7 +6,7 @@ from uuid import UUID
 
 from sqlalchemy import text
 
-from commerce_agent.application.ports.conversations.message_store import PendingMessage
+from commerce_agent.application.ports.conversations.message_store import AUTOMATIC, PendingMessage
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerInfo,
     HistoryMessage,
@@ -16,6 +16,7 @@ from commerce_agent.application.ports.turns.small_catalogue import ListedVariant
 from commerce_agent.application.ports.turns.store import OpenTurn, TurnSnapshot
 from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
 from commerce_agent.domain.services.broadcasts.texts import broadcast_note
+from commerce_agent.domain.services.inbound.auto_replies import AutoReply
 from commerce_agent.domain.services.text.message_text import as_typed, image_of_message, quote_line
 from commerce_agent.domain.services.turn_rules import LOOP_WINDOW
 from commerce_agent.domain.value_objects.catalogue.shown import shown_products
@@ -269,6 +270,8 @@ def _history(rows: Any) -> tuple[HistoryMessage, ...]:
             # staff wrote it, so its offers are facts that a reply may repeat
             history.append(HistoryMessage(by="platform", text=broadcast_note(at), at=at))
             history.append(HistoryMessage(by="staff", text=text, at=at))
+        elif content.get(AUTOMATIC) == AutoReply.CONFIRMED:
+            continue  # as a message of staff, it would end an open recap
         elif text:
             history.append(HistoryMessage(by=by, text=text, at=at))
     return tuple(history)

@@ -3,6 +3,7 @@
 from gateway.interface.console.setup import (
     ai,
     ai_tests,
+    auto_replies,
     bank_feed,
     checklist,
     cloud_numbers,
@@ -19,6 +20,7 @@ SETUP_ROUTERS = (
     checklist.public,
     payment_methods.router,
     bank_feed.router,
+    auto_replies.router,
     ai_tests.router,
     cloud_numbers.router,  # before the route that would match "cloud" as a number's id
     number_modes.router,
