@@ -18,7 +18,7 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
     ' restored_at webhook_verified_at problem previous_webhook_secret_ciphertext problem_detail'
     ' problem_until only_templates_fail state_as_of messaging_limit'
     ' unable_to_send_since needs_pairing restarts restarted_at awaits_private_contacts'
-    ' first_linked_at mode_offer_dismissed')
+    ' first_linked_at mode_offer_dismissed greeting_text away_text')
 """
 _PREVIOUS_AUDIT_CHANNEL = """
 CREATE OR REPLACE TRIGGER audit_channel

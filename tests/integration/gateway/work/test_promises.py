@@ -25,7 +25,7 @@ PROMISES = [
     ("hand_over", CHAT, "system._AWAY system._STILL_AWAY"),
     ("model_outage", "The AI could not answer", "system._HOLDING"),
     ("question", "Answers that the AI promised", "system.STAFF_ASKED_LINES delivery.staff_asked"),
-    ("deal", "Deals to approve", "deals.waiting deals.waiting_day"),
+    ("deal", "Deals to approve", "deals.waiting deals.waiting_day deals.named"),
     ("approval", "Large orders to approve", "approvals.waiting"),
     ("payment_question", "Were these orders paid?", "approvals.payment"),
     ("proof", PROOF, "proofs.checking proofs.receipt proofs.placed proofs.placed_unread"),

@@ -105,6 +105,8 @@ def is_plain_answer(turn: Turn, heard: Sequence[CustomerMessageStep]) -> bool:
     asked = turn.asked
     if asked is None or has_lapsed(asked, turn.history, turn.now):
         return False
+    if _staff_answers(asked, turn.history):
+        return False
     return confirmed_recap(asked, _without_receipts(asked, turn.background, heard)) is not None
 
 
@@ -129,10 +131,17 @@ def has_staff_written_since(asked: PendingRecap, history: Sequence[HistoryMessag
     return any(message.by == "staff" and message.at > asked.at for message in history)
 
 
+def _staff_answers(asked: PendingRecap, history: Sequence[HistoryMessage]) -> str:
+    """Return what staff have answered the AI since the recap was last shown in full."""
+    shown_at = asked.shown_at or asked.at
+    return "\n".join(each.text for each in history if each.answers_ai and each.at > shown_at)
+
+
 def has_lapsed(asked: PendingRecap, history: Sequence[HistoryMessage], now: datetime) -> bool:
     """Check that no yes holds for this recap any more, so that it must be shown again."""
     is_too_old = now - (asked.shown_at or asked.at) > MAX_RECAP_AGE
-    return is_too_old or has_staff_written_since(asked, history)
+    without_answers = [message for message in history if not message.answers_ai]
+    return is_too_old or has_staff_written_since(asked, without_answers)
 
 
 def _is_late(asked: PendingRecap, now: datetime) -> bool:
@@ -238,6 +247,8 @@ class ProposedConsent:
         verdict = await context.ask_consent(
             recap_text(order, (), context.language), since, text, **unusual
         )
+        if answers := _staff_answers(asked, context.history):
+            _require_same_terms(answers, verdict)
         if verdict is Consent.NO and recap:
             raise NotAgreed("Not placed: this is no yes. Answer them, and end with the block.")
         if verdict is Consent.NO:
@@ -263,9 +274,23 @@ class ProposedConsent:
         raise UnclearConsent
 
 
+def _require_same_terms(staff_answers: str, verdict: Consent) -> None:
+    """Raise `NotAgreed` unless it is sure that the answers of staff left the recap as it is."""
+    if verdict is Consent.NO:
+        raise NotAgreed(
+            "Not placed: this is no yes to the recap as it stands. If staff changed a price or a"
+            " fee, give that to ask_staff as deal. Make any other change, or answer the customer."
+        )
+    # A number may be a price, so no verdict is enough.
+    if verdict is Consent.UNSURE or any(map(str.isdigit, staff_answers)):
+        raise AnswersSomethingElse
+
+
 def _unusual(context: AgentContext, asked: PendingRecap, order: Order) -> dict[str, str]:
     """Describe a long pause, and what the recap has gained since the customer read it."""
     unusual = {}
+    if answers := _staff_answers(asked, context.history):
+        unusual["staff"] = answers
     if _is_late(asked, context.now):
         hours = (context.now - asked.at) / timedelta(hours=1)
         unusual["delay"] = f"about {hours:.0f} h"
@@ -290,6 +315,8 @@ def plain_yes_line(context: AgentContext, asked: PendingRecap, order: Order) -> 
     is_current = order.asked_in is not None and order.recap == asked.question.recap
     is_fresh = order.shown_at is not None and context.now - order.shown_at <= RECAP_TTL
     if not (is_current and is_fresh) or has_staff_written_since(asked, context.history):
+        return None
+    if _staff_answers(asked, context.history):
         return None
     text = PLAIN_YES_LINES[language_of(context.language, None)]
     buttons = recap_buttons(asked.question, context.language)

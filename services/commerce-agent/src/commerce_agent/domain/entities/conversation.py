@@ -263,6 +263,11 @@ class Conversation(Aggregate):
         )
 
     @property
+    def is_paused_by_phone(self) -> bool:
+        """Whether only a message typed on the phone keeps the AI from answering."""
+        return self.owner is Owner.PAUSED and self.owner_reason == _TYPED_ON_PHONE
+
+    @property
     def waits_for_shop_resume(self) -> bool:
         """Whether only the pause of the whole shop keeps the AI from answering."""
         return self.owner is Owner.PAUSED and self.owner_reason == SHOP_PAUSE

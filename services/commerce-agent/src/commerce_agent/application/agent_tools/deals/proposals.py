@@ -32,6 +32,7 @@ _NO_BASKET: Final = (
     " The price of a paid order is for staff: hand the chat over."
 )
 _NO_RECAP: Final = "No recap until staff decide. Ask for any delivery details that are missing."
+_NAMED_BY_STAFF: Final = "Staff named this price themselves, so do not say that you ask them."
 _SHOW_RECAP: Final = "Show the recap."
 _MIN_QUOTED_WORDS: Final = 2
 
@@ -124,17 +125,19 @@ def waiting_for_staff(context: AgentContext, basket: Order) -> ToolOutcome:
     """
     deal = basket.deal
     assert deal is not None
+    is_named = deal.source is None and any(each.answers_ai for each in context.history)
+    line = waiting_line(context.language, deal.terms, is_named=is_named)
     is_told = any(
         each.by in ("ai", "staff") and each.at > deal.proposed_at for each in context.history
     )
-    line = waiting_line(context.language, deal.terms)
     if is_told:
         outcome = _result(context, basket, f"{_NO_RECAP} The customer knows; do not repeat it.")
         text = f"{basket_text(basket, context.language)}\n\n{line}"
         optional = Block(name=order_results.BASKET_BLOCK, text=text, is_owed=False)
         return replace(outcome, blocks=(optional,), kind=CallOutcome.ASKED_STAFF)
     told = Block(name=DEAL_BLOCK, text=line)
-    outcome = _result(context, basket, _NO_RECAP, block=told.mark)
+    note = f"{_NO_RECAP} {_NAMED_BY_STAFF}" if is_named else _NO_RECAP
+    outcome = _result(context, basket, note, block=told.mark)
     no_recap = Block(name=order_results.BASKET_BLOCK, text="")
     return replace(outcome, blocks=(no_recap, told), kind=CallOutcome.ASKED_STAFF)
 

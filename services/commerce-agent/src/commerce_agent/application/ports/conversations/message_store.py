@@ -18,6 +18,8 @@ ORIGINAL_BODY: Final = "original_body"
 """Content key that holds the first text of a message that an edit has overwritten."""
 EARLIER: Final = "earlier"
 """Content key that marks a message from before its number was linked. It is only context."""
+ANSWERS_AI: Final = "answers_ai"
+"""Content key that marks a message from the phone as the answer to the AI's question to staff."""
 AUTOMATIC: Final = "automatic"
 """Key in the content of an automatic reply of WhatsApp Business; its value is an `AutoReply`."""
 
@@ -201,7 +203,7 @@ class MessageStore(Protocol):
         ...
 
     async def typed_since(
-        self, conversation_id: ConversationId, sent_at: datetime
+        self, conversation_id: ConversationId, sent_at: datetime, *, only_takeovers: bool = False
     ) -> MessageId | None:
         """Find a message typed on the phone after ``sent_at``. Its author saw all earlier ones."""
         ...
@@ -210,6 +212,12 @@ class MessageStore(Protocol):
         self, conversation_id: ConversationId, *, since: datetime
     ) -> Sequence[ChatLine]:
         """List the customer's messages and those typed on the phone since then."""
+        ...
+
+    async def find_shop_reaction(
+        self, conversation_id: ConversationId, native_id: str
+    ) -> tuple[MessageId, datetime] | None:
+        """Return the shop's reaction to a customer's message, and the time of that message."""
         ...
 
     async def text_use(

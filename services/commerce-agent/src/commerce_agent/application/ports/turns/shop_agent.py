@@ -137,6 +137,14 @@ class HistoryMessage:
     """This and the next two are of a customer's message, as in `CustomerMessageStep`."""
     picture: str | None = None
     shows: tuple[ShownProduct, ...] = ()
+    answers_ai: bool = False
+    """True for the one message with which staff answered the AI's question and left it the chat."""
+
+
+def have_staff_just_answered(history: Sequence[HistoryMessage]) -> bool:
+    """Check that the shop's last message is the answer of staff to the AI's question."""
+    of_shop = [message for message in history if message.by in ("ai", "staff")]
+    return bool(of_shop) and of_shop[-1].answers_ai
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -47,3 +47,10 @@ async def _answers_from(
     tenant = await uow.tenants.get(conversation.tenant_id)
     has_demo_model = await uow.turn_snapshots.is_demo_model(tenant.llm_config_name)
     return ai_answers_from(channel, customer, tenant, has_demo_model=has_demo_model, at=at)
+
+
+async def is_mode_chosen(uow: UnitOfWork, conversation: Conversation) -> bool:
+    """Check whether a mode is chosen for the chat's number or contact."""
+    channel = await uow.channels.get(conversation.channel_id)
+    customer = await uow.customers.get(conversation.customer_id)
+    return has_mode(channel, customer)

@@ -6,11 +6,11 @@ The caller holds the conversation's lock and commits.
 from collections.abc import Sequence
 from datetime import datetime
 
+from commerce_agent.application.services.conversations.assisted_chats import is_mode_chosen
 from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.ticket import PLATFORM
-from commerce_agent.domain.services.ai_modes import chat_mode
 from commerce_agent.domain.services.inbound.auto_replies import (
     RECENT_TYPING_WINDOW,
     AutoReply,
@@ -75,6 +75,5 @@ async def _classify(
     channel = await uow.channels.get(conversation.channel_id)
     if channel.auto_reply_texts is not None:
         return match_confirmed(reply.text, channel.auto_reply_texts)
-    customer = await uow.customers.get(conversation.customer_id)
     use = await uow.messages.text_use(conversation.channel_id, reply.text, besides=conversation.id)
-    return classify(reply, use, recent, has_mode=chat_mode(channel, customer) is not None)
+    return classify(reply, use, recent, has_mode=await is_mode_chosen(uow, conversation))

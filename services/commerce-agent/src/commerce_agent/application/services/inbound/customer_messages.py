@@ -30,6 +30,10 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
     newest_edit,
     take_early_events,
 )
+from commerce_agent.application.services.inbound.phone_replies import (
+    answer_by_reaction,
+    is_closing_thanks,
+)
 from commerce_agent.application.services.inbound.private_contacts import PRIVATE
 from commerce_agent.application.services.inbound.references import resolve_references
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
@@ -229,6 +233,8 @@ class CustomerMessageIngestor:
         is_revoked = await apply_early_events(uow, conversation, message_id, event.native_id, early)
         await self._update_conversation(uow, incoming, message, is_revoked=is_revoked)
         await schedule_reading(uow, conversation, at=now)
+        if any(each.kind == "reaction" for each in early):
+            await answer_by_reaction(uow, conversation, event.native_id, now=now)
         uow.tx.record(
             MessageReceived(
                 tenant_id=conversation.tenant_id,
@@ -282,10 +288,15 @@ async def _new_message(
 ) -> NewMessage:
     channel, arrival, event, conversation, _, _ = incoming
     resolution = _initial_resolution(incoming, is_keyword=keywords.need_no_reply)
+    words = event.text if event.content_type is ContentType.TEXT else None
+    if resolution is None and await is_closing_thanks(uow, conversation, words, now=incoming.now):
+        resolution = MessageResolution.NOTHING_TO_ANSWER
     staff_message_id = None
     # every stored message raises ``last_message_at``, so it usually shows that none is newer
     if resolution is None and (conversation.last_message_at or incoming.sent_at) > incoming.sent_at:
-        staff_message_id = await uow.messages.typed_since(conversation.id, incoming.sent_at)
+        staff_message_id = await uow.messages.typed_since(
+            conversation.id, incoming.sent_at, only_takeovers=True
+        )
     if staff_message_id is not None:
         resolution = MessageResolution.PERSON
     if resolution is MessageResolution.RECOVERED and (

@@ -19,6 +19,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
     reaction_from_json,
     reaction_to_json,
 )
+from commerce_agent.application.services.inbound.phone_replies import answer_by_reaction
 from commerce_agent.application.services.inbound.reactions import store_reaction
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.send_statuses import apply_receipt
@@ -128,6 +129,8 @@ class MessageChanges:
         reaction = reaction_from_json(conversation, body)
         if not await store_reaction(uow, conversation, reaction, self.buffer, now=now):
             return ignored("duplicate")
+        if event.from_me and event.emoji:
+            await answer_by_reaction(uow, conversation, event.target_id, now=now)
         return await _record_change(uow, conversation, "reaction", event.target_id, now)
 
     async def acknowledge(self, uow: UnitOfWork, channel: Channel, event: AckEvent) -> IngestResult:

@@ -1,24 +1,21 @@
 """Ingestion of the shop's own messages: echoes of sends, automatic replies and typed messages."""
 
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from commerce_agent.application.ports.conversations.message_store import (
+    ANSWERS_AI,
     AUTOMATIC,
     THROUGH_API,
-    MessageResolution,
     NewMessage,
 )
 from commerce_agent.application.ports.conversations.send_store import EchoedSend
 from commerce_agent.application.ports.inbound import ReceivedEvent
-from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
 from commerce_agent.application.services.conversations.earlier_messages import (
     request_earlier_messages,
 )
-from commerce_agent.application.services.conversations.hand_over import schedule_return_to_ai
 from commerce_agent.application.services.conversations.readings import schedule_reading
-from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import recognise_auto_reply
 from commerce_agent.application.services.inbound.customer_messages import (
@@ -29,6 +26,11 @@ from commerce_agent.application.services.inbound.customer_messages import (
 from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
 )
+from commerce_agent.application.services.inbound.phone_replies import (
+    answers_ai,
+    pass_answer_to_ai,
+    take_over_by_phone,
+)
 from commerce_agent.application.services.inbound.private_contacts import PRIVATE
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.send_statuses import apply_receipt
@@ -38,7 +40,7 @@ from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.conversation_events import MessageReceived, SendProgressed
 from commerce_agent.domain.services.turn_rules import ECHO_WINDOW, is_recovered
-from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
+from commerce_agent.domain.value_objects.ids import MessageId
 from shared.channels.events import MessageEvent
 from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import new_id
@@ -136,6 +138,9 @@ class OutgoingMessageIngestor:
             uow, conversation, chat_line(message_id, event, arrival)
         ):
             marks[AUTOMATIC] = detection.value
+        elif event.text and not recovered and await answers_ai(uow, conversation, sent_at=sent_at):
+            marks[ANSWERS_AI] = True
+        is_typed = THROUGH_API not in marks and AUTOMATIC not in marks
         # a customer's Status, to which the shop replied, is not stored
         content = {key: value for key, value in event.content.items() if key != QUOTED_MEDIA}
         stored = await uow.messages.add(
@@ -164,14 +169,16 @@ class OutgoingMessageIngestor:
             uow, channel, conversation, message_id, event.native_id, own=True
         )
         is_latest = sent_at >= (conversation.last_message_at or sent_at)
-        if not marks and (is_latest or not recovered):
+        if is_typed and (is_latest or not recovered):
             conversation.attend(at=now)
         conversation.record_activity(sent_at)
-        if not marks:  # WhatsApp's times have whole seconds
+        if is_typed:  # WhatsApp's times have whole seconds
             conversation.record_staff_message(min(sent_at + timedelta(seconds=1), now))
-        if not marks and not recovered:
-            await self._handle_typed_reply(uow, conversation, message_id, sent_at, now)
-        if not marks:
+        if ANSWERS_AI in marks:
+            await pass_answer_to_ai(uow, conversation, now=now)
+        elif is_typed and not recovered:
+            await take_over_by_phone(uow, conversation, message_id, sent_at=sent_at, now=now)
+        if is_typed:
             await schedule_reading(uow, conversation, at=now, by_staff=True)
         uow.tx.record(
             MessageReceived(
@@ -184,27 +191,3 @@ class OutgoingMessageIngestor:
             )
         )
         return stored_result(conversation.id)
-
-    async def _handle_typed_reply(
-        self,
-        uow: UnitOfWork,
-        conversation: Conversation,
-        message_id: MessageId,
-        sent_at: datetime,
-        now: datetime,
-    ) -> None:
-        """Handle a reply typed on the phone: pause the AI and mark earlier messages as answered."""
-        conversation.pause(at=now)
-        await schedule_return_to_ai(uow, conversation, at=now)
-        await record_first_reply(uow, conversation, actor="phone", at=now)
-        await uow.messages.settle(
-            conversation.id,
-            MessageResolution.PERSON,
-            by=ReplyId(message_id),
-            until=sent_at,
-            with_unclaimed=True,
-        )
-        oldest = await uow.messages.first_waiting_since(conversation.id)
-        conversation.settle(oldest_waiting=oldest)
-        if oldest is None:
-            await uow.turns.end_open(conversation.id, TurnOutcome.ANSWERED_BY_PERSON)

@@ -8,8 +8,14 @@ from uuid import UUID
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
-from commerce_agent.application.services.conversations.assisted_chats import apply_mode
-from commerce_agent.application.services.conversations.hand_over import language_for
+from commerce_agent.application.services.conversations.assisted_chats import (
+    apply_mode,
+    is_mode_chosen,
+)
+from commerce_agent.application.services.conversations.hand_over import (
+    language_for,
+    return_conversation,
+)
 from commerce_agent.application.services.message_parts import text_parts
 from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.application.services.orders.changes import PLATFORM, find_basket
@@ -81,6 +87,9 @@ class DealFollowUp:
                     conversation.drop_attention(Attention.DEAL_WAITING)
                 if is_waiting:
                     conversation.need_attention(Attention.DEAL_WAITING, at=await uow.now())
+                elif basket is not None and await _is_return_due(uow, conversation, basket):
+                    # The return enqueues this task again, which then sends the recap.
+                    await return_conversation(uow, conversation, actor=PLATFORM, at=await uow.now())
                 elif basket is not None and await _is_recap_due(uow, conversation, basket):
                     is_ended = await _end_needless_change(uow, conversation, basket)
                     if not is_ended:
@@ -93,6 +102,17 @@ class DealFollowUp:
 
 def _order_id(claim: Claim) -> OrderId:
     return OrderId(UUID(claim.key))
+
+
+async def _is_return_due(uow: UnitOfWork, conversation: Conversation, basket: Order) -> bool:
+    """Check that deciding the deal is the last thing that staff did in a chat they typed in."""
+    decided_at = basket.deal.decided_at if basket.deal else None
+    if decided_at is None or basket.recap_due_since is None or not conversation.is_paused_by_phone:
+        return False
+    if conversation.attended_at is not None and conversation.attended_at > decided_at:
+        return False
+    await apply_mode(uow, conversation, at=await uow.now())
+    return await is_mode_chosen(uow, conversation) and not conversation.is_assisted
 
 
 async def _is_recap_due(uow: UnitOfWork, conversation: Conversation, basket: Order) -> bool:

@@ -16,9 +16,11 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ShopFeatures,
     ShopInfo,
     Turn,
+    have_staff_just_answered,
 )
 from commerce_agent.application.ports.turns.store import CachedHistory, JournalEntry, TurnSnapshot
 from commerce_agent.application.services.turns.journal import step_after
+from commerce_agent.application.services.turns.journal_view import exchanges
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.tenant import Tenant
@@ -98,8 +100,10 @@ async def read_turn(
     remaining time.
     """
     journal = await _journal_new_messages(uow, scene, lease=lease, rejected=rejected)
-    visible = _visible(journal.entries, scene.waiting)
     remembered = current_history(scene, cached)
+    if have_staff_just_answered(remembered.history):
+        journal = await _discard_draft(uow, journal, lease)
+    visible = _visible(journal.entries, scene.waiting)
     messages = [entry.body for entry in visible if isinstance(entry.body, CustomerMessageStep)]
     return TurnContext(
         turn_id=journal.turn_id,
@@ -150,6 +154,17 @@ async def _journal_new_messages(
     new = _numbered(added, first=step_after(entries))
     await uow.turns.append(turn.id, new, lease_epoch=lease.epoch)
     return _Journal(turn.id, [*entries, *new], discards)
+
+
+async def _discard_draft(uow: UnitOfWork, journal: _Journal, lease: Lease) -> _Journal:
+    """Discard the words of a resumed turn's last completion. The effects of its calls stay."""
+    earlier = exchanges([entry.body for entry in journal.entries])
+    if not earlier or earlier[-1].discarded:
+        return journal
+    discard = DraftDiscardedStep(draft=earlier[-1].spoken.text)
+    new = _numbered([discard], first=step_after(journal.entries))
+    await uow.turns.append(journal.turn_id, new, lease_epoch=lease.epoch)
+    return replace(journal, entries=[*journal.entries, *new])
 
 
 async def _begin(uow: UnitOfWork, snapshot: TurnSnapshot, lease: Lease) -> _Journal:

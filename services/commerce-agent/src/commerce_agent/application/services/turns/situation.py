@@ -15,6 +15,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     JournalStep,
     ModelResponseStep,
     Turn,
+    have_staff_just_answered,
 )
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.application.services.turns.code_steps import CONFIRM_CHANGED, customer_text
@@ -55,7 +56,24 @@ class Situation:
 
     @cached_property
     def blocks(self) -> tuple[Block, ...]:
-        return view.reply_blocks(self.steps, self.turn.history)
+        blocks = view.reply_blocks(self.steps, self.turn.history)
+        if not self._is_question_answered():
+            return blocks
+        return tuple(
+            replace(each, text="", is_owed=False) if each.name == NEEDS_PERSON else each
+            for each in blocks
+        )
+
+    def _is_question_answered(self) -> bool:
+        """Check that staff answered before this turn could say that they are asked."""
+        if not have_staff_just_answered(self.turn.history):
+            return False
+        for exchange in reversed(view.exchanges(self.steps)):
+            if exchange.discarded and not exchange.heard:
+                return True
+            if any(each.name == NEEDS_PERSON for each in view.blocks([*exchange.done.values()])):
+                return False
+        return False
 
     @cached_property
     def owed_blocks(self) -> tuple[Block, ...]:

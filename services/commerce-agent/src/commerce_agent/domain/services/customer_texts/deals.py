@@ -9,6 +9,7 @@ from commerce_agent.domain.value_objects.orders.deals import DealStatus, DealTer
 _TEXTS: Final = {
     "id": {
         "waiting": "Harganya kami konfirmasi dulu ke tim ya, Kak. Nanti kami kabari di sini.",
+        "named": "Ringkasan pesanannya menyusul di sini ya, Kak.",
         "set": "Harganya sudah dikonfirmasi tim kami ya, Kak.",
         "declined": "Maaf, Kak, harga khusus yang tadi belum bisa kami berikan.",
         "waiting_day": "Tanggal bayarnya kami konfirmasi dulu ke tim ya, Kak. Nanti kami kabari.",
@@ -20,6 +21,7 @@ _TEXTS: Final = {
     },
     "en": {
         "waiting": "Our team is confirming the price. We will let you know here.",
+        "named": "We will send your order summary here.",
         "set": "Our team has confirmed the price.",
         "declined": "Sorry, we cannot give that special price.",
         "waiting_day": "Our team is confirming the day to pay. We will let you know here.",
@@ -32,7 +34,10 @@ _TEXTS: Final = {
 }
 
 
-def waiting_line(language: str, terms: DealTerms | None = None) -> str:
+def waiting_line(language: str, terms: DealTerms | None = None, *, is_named: bool = False) -> str:
+    """Ask the customer to wait. With ``is_named``, staff have told them the terms themselves."""
+    if is_named:
+        return _words(language)["named"]
     return _words(language)["waiting" if terms is None or terms.sets_price else "waiting_day"]
 
 

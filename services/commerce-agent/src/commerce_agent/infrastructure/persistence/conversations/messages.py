@@ -17,6 +17,7 @@ from sqlalchemy import (
     or_,
     select,
     text,
+    true,
     tuple_,
     update,
 )
@@ -24,6 +25,7 @@ from sqlalchemy.dialects.postgresql import JSONB, array, insert
 
 from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import (
+    ANSWERS_AI,
     AUTOMATIC,
     ORIGINAL_BODY,
     THROUGH_API,
@@ -263,7 +265,7 @@ class SqlMessageStore(TenantStore):
         return ReplyRecord(row["answered"], row["oldest"])
 
     async def typed_since(
-        self, conversation_id: ConversationId, sent_at: datetime
+        self, conversation_id: ConversationId, sent_at: datetime, *, only_takeovers: bool = False
     ) -> MessageId | None:
         found: MessageId | None = await self._connection.scalar(
             select(messages.c.id)
@@ -272,6 +274,7 @@ class SqlMessageStore(TenantStore):
                 _TYPED_ON_PHONE,
                 messages.c.kind == "message",
                 messages.c.sent_at > sent_at,
+                ~messages.c.content.has_key(ANSWERS_AI) if only_takeovers else true(),
             )
             .order_by(messages.c.sent_at)
             .limit(1)
@@ -291,6 +294,23 @@ class SqlMessageStore(TenantStore):
             )
         )
         return [_line(row) for row in rows]
+
+    async def find_shop_reaction(
+        self, conversation_id: ConversationId, native_id: str
+    ) -> tuple[MessageId, datetime] | None:
+        reaction = (
+            select(messages.c.id, messages.c.reply_to)
+            .filter_by(direction="out", kind="reaction", reply_to=native_id)
+            .where(*self._of(conversation_id), messages.c.body != "")
+            .subquery()
+        )
+        query = (
+            select(reaction.c.id, messages.c.sent_at)
+            .join_from(messages, reaction, reaction.c.reply_to == messages.c.native_id)
+            .where(*self._of(conversation_id), messages.c.direction == "in")
+        )
+        row = (await self._connection.execute(query)).first()
+        return None if row is None else (row.id, row.sent_at)
 
     async def text_use(
         self, channel_id: ChannelId, body: str, *, besides: ConversationId

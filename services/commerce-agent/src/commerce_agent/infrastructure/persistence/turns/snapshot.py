@@ -6,7 +6,11 @@ from uuid import UUID
 
 from sqlalchemy import text
 
-from commerce_agent.application.ports.conversations.message_store import AUTOMATIC, PendingMessage
+from commerce_agent.application.ports.conversations.message_store import (
+    ANSWERS_AI,
+    AUTOMATIC,
+    PendingMessage,
+)
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerInfo,
     HistoryMessage,
@@ -273,5 +277,7 @@ def _history(rows: Any) -> tuple[HistoryMessage, ...]:
         elif content.get(AUTOMATIC) == AutoReply.CONFIRMED:
             continue  # as a message of staff, it would end an open recap
         elif text:
-            history.append(HistoryMessage(by=by, text=text, at=at))
+            history.append(
+                HistoryMessage(by=by, text=text, at=at, answers_ai=ANSWERS_AI in content)
+            )
     return tuple(history)
