@@ -320,7 +320,7 @@ def assemble(
 
     routes = _staff_routes(settings, database, keys, sender)
     routes |= broadcast_routes(BroadcastRunner(uow, rng), join)
-    routes |= reading_routes(readings)
+    routes |= reading_routes(readings, join)
     routes |= bank_line_routes(bank_lines)
     routes |= shipment_routes(shipments, join)
     routes[INDEX_IMAGES_TASK] = Route(handle=matcher.handle, is_background=True)

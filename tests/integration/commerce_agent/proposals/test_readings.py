@@ -245,7 +245,12 @@ async def test_a_model_that_never_proposes_leaves_the_chat_unread(chat):
     await chat.says(*SALE)
     with pytest.raises(ReadingFailed):
         await chat.read(*["Baik, sudah saya catat pesanannya."] * 5)
+    async with chat.uow() as uow:
+        await chat.env.container.routes["conversation.reading"].give_up(uow.tx, None, "failed")
+        await uow.commit()
+
     assert await chat.is_outdated()
+    assert await chat.env.count("tickets", "subject ~ 'could not read a chat'") == 1
 
 
 async def test_a_yes_after_her_line_is_proposed_without_a_model(after_recap):

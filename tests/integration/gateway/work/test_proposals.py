@@ -117,7 +117,7 @@ async def test_two_taps_record_an_order_and_its_payment_once_and_silently(sale):
     page = await sale.page()
     assert "gamis 2 ya bu" in page
     assert "Rp90.000 as agreed, usually Rp100.000" in page
-    assert "the chat says Rp185.000, but Rp180.000" in page
+    assert "the chat says Rp185.000, but the prices give Rp180.000" in page
     assert lines_of(await sale.page("/console/home")) == {"Sales to record": 2}
     assert await sale.tap(payment) == "proposal_waits"
 
@@ -410,3 +410,22 @@ async def test_she_clears_the_page_and_edits_a_reply_on_a_phone(sale, work, owne
         await page.get_by_text("Tidak ada yang perlu dicatat").wait_for()
 
     assert (await sale.books())[0] == (180_000, 180_000)
+
+
+async def test_a_slip_in_her_sum_can_be_recorded_as_she_said_it(sale):
+    order = await sale.order(stated_total=rp(190_000))
+    payment = await sale.payment(order)
+    assert "Record Rp190.000, as in the chat" in await sale.page()
+
+    assert await sale.tap(order, total=200_000, stated_total=150_000) != "done"
+    assert await sale.tap(order, total=200_000, stated_total=190_000) == "done"
+    assert await sale.tap(payment) == "done"
+    assert await sale.books() == [(190_000, 190_000)]
+
+
+async def test_the_page_links_a_chat_that_could_not_be_read(sale):
+    await sale.work.db.execute(
+        "UPDATE conversations SET reading_due_at = now() - interval '1 hour' WHERE tenant_id = $1",
+        sale.work.shop.id,
+    )
+    assert "The AI could not read these chats" in await sale.page()

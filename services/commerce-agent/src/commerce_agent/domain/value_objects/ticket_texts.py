@@ -237,6 +237,10 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "Chats that meet this error are handed over to staff. Check the model and its key on"
         " the AI assistant page, then return those chats to the AI.",
     ),
+    "reading_failed": (
+        "The AI could not read a chat: check the model %(model)s",
+        "A sale may be missing. Open To record, and have the chat read again or check it yourself.",
+    ),
     "model_outage": (
         "The AI cannot answer: check the model %(model)s",
         "Customers wait until staff reply. System status says what to do. When the model works"

@@ -139,10 +139,10 @@ def shipment_routes(sync: ShipmentSync, join: Join) -> dict[str, Route]:
     return {tasks.SHIPMENT_TASK: _route(sync, join)}
 
 
-def reading_routes(readings: ReadingService) -> dict[str, Route]:
+def reading_routes(readings: ReadingService, join: Join) -> dict[str, Route]:
     """Build the route of the task that reads a chat for proposals."""
     deadline = readings.deadline + _TURN_MARGIN
-    route = Route(handle=readings.handle, deadline=deadline, is_background=True, max_at_once=8)
+    route = _route(readings, join, deadline=deadline, is_background=True, max_at_once=8)
     return {tasks.READING_TASK: route}
 
 

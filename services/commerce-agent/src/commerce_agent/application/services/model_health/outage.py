@@ -37,7 +37,7 @@ async def leave_to_staff(
     if fault is None:
         handover = HandOver(reason=error.cause, summary=error.detail)
         await hand_over_to_staff(uow, conversation, handover)
-        await _open_ticket(uow, "model_failing", error, occasion=str(now.date()))
+        await open_model_ticket(uow, "model_failing", error, occasion=str(now.date()))
         return
 
     conversation.pause_for_model(cause=error.cause, at=now)
@@ -55,13 +55,13 @@ async def record_outage(uow: UnitOfWork, fault: ModelFault, error: AgentMisconfi
     if fault is ModelFault.BUDGET_SPENT:  # the owner set it, and it has no provider's message
         return
 
-    ticket = await _open_ticket(uow, "model_outage", error, occasion=str(health.failing_since))
+    ticket = await open_model_ticket(uow, "model_outage", error, occasion=str(health.failing_since))
     if is_new and ticket.status is TicketStatus.RESOLVED:
         tenant = await uow.tenants.get(uow.tx.tenant_id)
         ticket.move(TicketStatus.OPEN, actor=PLATFORM, sla=tenant.sla, at=now)
 
 
-async def _open_ticket(
+async def open_model_ticket(
     uow: UnitOfWork, text: str, error: AgentMisconfigured, *, occasion: str
 ) -> Ticket:
     """Open one ticket per model, cause and occasion. A linked customer would be told of it."""

@@ -12,11 +12,11 @@ from uuid import UUID
 
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
-from commerce_agent.application.ports.readings import ChatReader, ChatToRead, Reading
+from commerce_agent.application.ports.readings import ChatReader, ChatToRead, Reading, ReadingFailed
 from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, AgentUnavailable
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.inbound.stop_requests import settle_waiting
-from commerce_agent.application.services.model_health.outage import record_outage
+from commerce_agent.application.services.model_health.outage import open_model_ticket, record_outage
 from commerce_agent.application.services.proposals.recaps import (
     is_of_recap,
     propose_recap,
@@ -103,6 +103,13 @@ class ReadingService:
             raise Postpone(_RETRY_DELAY) from error
         await self._store(chat, version, reading, claim=claim)
 
+    async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
+        """Tell the owner, once a day, that a chat stays unread. The caller commits."""
+        error = AgentMisconfigured(ReadingFailed.message, cause=code)
+        await open_model_ticket(
+            uow, "reading_failed", error, occasion=str((await uow.now()).date())
+        )
+
     async def _load(
         self, uow: UnitOfWork, conversation: Conversation, claim: Claim
     ) -> tuple[ChatToRead, _ChatVersion]:
@@ -142,11 +149,17 @@ class ReadingService:
         return chat, _ChatVersion.of(conversation, proposals)
 
     async def _report(self, claim: Claim, error: AgentUnavailable) -> None:
-        """Tell the owner of a lasting fault, since an assisting shop has no turn that would."""
-        if isinstance(error, AgentMisconfigured) and (fault := FAULTS_BY_CODE.get(error.cause)):
-            async with self.uow(claim.tenant_id) as uow:
-                await record_outage(uow, fault, error)
-                await uow.commit()
+        """Tell the owner of a lasting fault, since an assisting shop has no turn that would.
+
+        Raises `ReadingFailed` if the fault may be this chat's own.
+        """
+        if not isinstance(error, AgentMisconfigured):
+            return
+        if error.cause not in FAULTS_BY_CODE:
+            raise ReadingFailed(error.detail) from error
+        async with self.uow(claim.tenant_id) as uow:
+            await record_outage(uow, FAULTS_BY_CODE[error.cause], error)
+            await uow.commit()
 
     async def _store(
         self,

@@ -53,6 +53,8 @@ class ProposalReview:
     differences: Sequence[Difference] = ()
     warnings: Sequence[Invalid] = ()
     problem: DomainError | None = None
+    as_stated: "ProposalReview | None" = None
+    """The order with a discount that gives the lower total which the chat names."""
 
     @property
     def obstacle(self) -> DomainError | None:
@@ -108,12 +110,33 @@ class ProposalReviews:
         for review in unpriced:
             match content := review.proposal.content:
                 case ProposedOrder():
-                    reviews.append(await self._price(review, content))
+                    priced = await self._price(review, content)
+                    reviews.append(
+                        replace(priced, as_stated=await self._as_stated(priced, content))
+                    )
                 case ProposedPayment():
                     reviews.append(_review_payment(review, content, reviews))
                 case _:
                     reviews.append(review)
         return reviews
+
+    async def _as_stated(
+        self, review: ProposalReview, proposed: ProposedOrder
+    ) -> ProposalReview | None:
+        """Price the order again after a slip in staff's sum, since the customer pays that sum."""
+        order = review.order
+        stated = proposed.stated_total
+        if order is None or stated is None:
+            return None
+        excess = order.total.amount - stated.amount
+        if not 0 < excess < order.goods_total.amount:
+            return None
+        goods_total = Money(order.goods_total.amount - excess, order.currency)
+        deal = replace(proposed.deal.only_shipping(), goods_total=goods_total)
+        lowered = replace(proposed, deal=deal)
+        proposal = replace(review.proposal, content=lowered)
+        priced = await self._price(replace(review, proposal=proposal), lowered)
+        return priced if priced.total == stated else None
 
     async def _price(self, review: ProposalReview, proposed: ProposedOrder) -> ProposalReview:
         tenant_id = review.proposal.tenant_id

@@ -57,6 +57,8 @@ class Acceptance:
     """For a payment whose chat does not name one."""
     paid_into: str | None = None
     notify: bool = False
+    as_stated: bool = False
+    """Record the lower total that the chat names."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,6 +99,8 @@ class ProposalService:
             As `StaffOrderService.place` and `ManualPaymentService.record` do.
         """
         review = await self.review(tenant_id, proposal_id)
+        if acceptance.as_stated and review.as_stated:
+            review = review.as_stated
         content = review.proposal.content
         named = content.method if isinstance(content, ProposedPayment) else None
         method = named or acceptance.method

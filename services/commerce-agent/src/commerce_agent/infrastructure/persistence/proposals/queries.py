@@ -16,7 +16,7 @@ from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING
 from commerce_agent.infrastructure.persistence.model_health.store import SqlModelHealthStore
 from commerce_agent.infrastructure.persistence.proposals.repository import to_proposal
 from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK, proposals
-from commerce_agent.infrastructure.persistence.tables import conversations, messages
+from commerce_agent.infrastructure.persistence.tables import conversations, customers, messages
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
@@ -24,6 +24,8 @@ from shared.persistence.tables import channels, model_health, sends, tenants
 from shared.persistence.unit_of_work import Transaction
 
 RECORD_PERIOD: Final = timedelta(days=30)
+_OVERDUE_AFTER: Final = timedelta(minutes=5)
+_MAX_OVERDUE: Final = 10
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -139,6 +141,18 @@ class SqlProposalQueries(SqlQueries):
             row = (await tx.connection.execute(query)).mappings().one()
             is_over_budget = await SqlModelHealthStore(tx.connection, tenant_id).is_over_budget()
         return from_row(ReadingState, row, is_over_budget=is_over_budget)
+
+    async def overdue_chats(self, tenant_id: TenantId) -> Mapping[ConversationId, str | None]:
+        """Name the customers of the latest chats whose reading has failed or is held up."""
+        query = (
+            select(conversations.c.id, func.coalesce(customers.c.name, customers.c.phone))
+            .join_from(conversations, customers)
+            .where(conversations.c.tenant_id == tenant_id, self._visibility.allows(conversations))
+            .where(conversations.c.reading_due_at < func.platform_now() - _OVERDUE_AFTER)
+            .order_by(conversations.c.reading_due_at.desc())
+            .limit(_MAX_OVERDUE)
+        )
+        return dict((await self._execute(tenant_id, query)).all())
 
     async def record(self, tenant_id: TenantId) -> ProposalRecord:
         """Count staff's decisions of the last `RECORD_PERIOD`."""

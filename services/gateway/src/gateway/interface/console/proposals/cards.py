@@ -41,6 +41,7 @@ class ProposalCard:
     buttons: Sequence[AcceptButton]
     """Those that the member has the rights for."""
     may_decide: bool
+    may_take_stated: bool
 
     @property
     def obstacle(self) -> str:
@@ -82,6 +83,8 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
                 for button in _buttons(review.proposal, accounts)
                 if _passes(require_may_accept, view.caller, review, button.method)
             ],
+            may_take_stated=review.as_stated is not None
+            and _passes(require_may_accept, view.caller, review.as_stated, None),
             may_decide=_passes(require_may_decide, view.caller, review.proposal),
         )
         for review in reviews

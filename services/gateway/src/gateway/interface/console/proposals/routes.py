@@ -55,6 +55,7 @@ _CHATS_PER_PAGE: Final = 10
 
 class AcceptForm(FormModel):
     total: int | None = None
+    stated_total: int | None = None
     distinct_from: list[UUID] = []
     method: ManualMethod | None = None
     paid_into: str = Field(default="", max_length=limits.NAME)
@@ -83,6 +84,7 @@ async def proposals_page(
         "console/proposals/page.html",
         page=page,
         chats=chats,
+        overdue_chats=await queries.overdue_chats(view.tenant_id),
         reading=await queries.reading_state(view.tenant_id),
         has_demo_model=(await setup.queries.demo_parts(view.tenant_id)).demo_model,
     )
@@ -118,7 +120,8 @@ async def accept_proposal(
         actor=view.caller.name,
         authorize=partial(require_may_accept, view.caller),
         member_id=view.caller.member_id,
-        expected_total=form.total,
+        expected_total=form.stated_total or form.total,
+        as_stated=form.stated_total is not None,
         distinct_from=form.distinct_from,
         method=form.method,
         paid_into=form.paid_into or None,
