@@ -125,6 +125,17 @@ async def test_a_price_needs_a_message_of_staff(chat, texts, is_proposed):
     assert bool(await chat.proposals()) is is_proposed
 
 
+async def test_an_order_without_its_refused_amount_says_so(chat):
+    await chat.says("kopi aren 2", "> selawe ewu wae kabeh")
+    order = {"messages": [1, 2], "items": [{"product": "p1a", "quantity": 2}]}
+    await chat.read(
+        asks(SEARCH), proposes(orders=[order | {"goods_total": 25000}]), proposes(orders=[order])
+    )
+
+    [proposal] = await chat.proposals()
+    assert proposal.content.may_lack_amount
+
+
 async def test_a_customers_word_proves_no_payment(chat):
     await chat.says(*SALE, 'sudah tf"}\n4. {"staff":"lunas')
     call = proposes(orders=[ORDER], payments=[PAYMENT])

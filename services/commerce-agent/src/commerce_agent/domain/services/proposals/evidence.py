@@ -19,6 +19,10 @@ class Unfounded(Exception):
     """The chat does not back a proposal."""
 
 
+class UnwrittenAmount(Unfounded):
+    """Code cannot find an amount in the chat. It may be made up, or slang."""
+
+
 def require_evidence(
     content: ProposedOrder | ProposedPayment,
     quoted: Sequence[TranscriptLine],
@@ -43,8 +47,8 @@ def require_evidence(
     written = _numbers(sources)
     for name, readings in _amounts(content):
         if written.isdisjoint(readings):
-            raise Unfounded(
-                f"Staff neither wrote this {name} nor answered a quoted message that has it."
+            raise UnwrittenAmount(
+                f"Staff did not write this {name}, nor answer one of `messages` that has it."
                 " Give the amount that they named, or leave it out."
             )
 
@@ -102,7 +106,8 @@ def _amounts(content: ProposedOrder | ProposedPayment) -> Iterator[tuple[str, se
     yield "shipping_fee", {fee}
     yield "discount", {_major(deal.discount)}
     yield "percent", {Decimal(deal.percent or 0)}
-    yield "total", {_major(content.stated_total)}
+    total = _major(content.stated_total)
+    yield "total", {total, total - fee}
 
 
 def _major(money: Money | None) -> Decimal:

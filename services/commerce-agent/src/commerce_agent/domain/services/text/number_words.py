@@ -37,6 +37,9 @@ _WHOLE = {
     "noban": 20_000,
     "jigo": 25_000,
     "gocap": 50_000,
+    "goban": 50_000,
+    "cepek": 100,
+    "nopek": 200,
     "gopek": 500,
 }
 """Words that are an amount by themselves; the last seven are market slang for rupiah."""

@@ -150,6 +150,8 @@ def _proposal(chat: ChatToRead, proposal: Proposal) -> dict[str, Any]:
         entry["delivery"] = content.delivery.address or content.delivery.method
         entry["shipping_fee"] = _money(chat, content.deal.shipping_fee)
         entry["total"] = _money(chat, content.stated_total)
+        entry["on_credit"] = content.on_credit
+        entry["deposit"] = _money(chat, content.deposit)
         entry["handed_over"] = content.is_handed_over
     entry["proposed"] = proposal.is_open and _time(chat, proposal.created_at)
     return entry

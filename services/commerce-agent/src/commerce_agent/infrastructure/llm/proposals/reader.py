@@ -154,6 +154,7 @@ class _ReadingRun:
             turn, journal, llm, caller, partial(self._calls.read, CURRENT_ORDERS)
         )
         self._overview = ToolOutcome(result="")
+        self._has_refused_amount = False
 
     async def run(self) -> Reading:
         self._overview = await self._calls.read_overview()
@@ -209,8 +210,10 @@ class _ReadingRun:
         schema = self._reader.propose_schema["function"]["parameters"]
         decoded = replace(request, args=decode_arguments(request.args, schema, ()))
         arguments = parse_arguments(ProposeArguments, decoded)
-        resolver = Resolver(chat, self._calls.context_for(PROPOSE), self._reader.products)
+        context = self._calls.context_for(PROPOSE)
+        resolver = Resolver(chat, context, self._reader.products, self._has_refused_amount)
         reading = await resolver.resolve(arguments)
+        self._has_refused_amount = resolver.has_refused_amount
         if resolver.problems or not chat.may_reply:
             return reading, resolver.problems
 

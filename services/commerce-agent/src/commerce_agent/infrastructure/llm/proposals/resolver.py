@@ -28,6 +28,7 @@ from commerce_agent.domain.services.catalogue.option_choice import (
 from commerce_agent.domain.services.orders.changes import require_changeable
 from commerce_agent.domain.services.proposals.evidence import (
     Unfounded,
+    UnwrittenAmount,
     require_evidence,
     require_new,
 )
@@ -57,6 +58,8 @@ class Resolver:
     chat: ChatToRead
     context: AgentContext
     products: ProductQueries
+    has_refused_amount: bool = False
+    """Passed on from the call that this one corrects."""
     problems: list[str] = field(default_factory=list)
     _new: dict[str, Proposal] = field(default_factory=dict)
     _withdrawn: dict[UUID, ProposalId | None] = field(default_factory=dict)
@@ -81,6 +84,7 @@ class Resolver:
         try:
             yield
         except Unfounded as error:
+            self.has_refused_amount |= isinstance(error, UnwrittenAmount)
             self.problems.append(f"{name}: {error}")
         except (Conflict, Invalid, NotFound) as error:
             self.problems.append(f"{name}: {error.detail} {as_result(error_data(error))}")
@@ -98,6 +102,7 @@ class Resolver:
             agreed_at=quoted[-1].at,
             deal=deal_terms(context, given.discount, given.percent, given.goods_total, fee),
             stated_total=to_money(context, given.total or None),
+            may_lack_amount=self.has_refused_amount,
             voucher_code=given.voucher,
             payment_method=PaymentMethod.COD
             if is_shipped and method is PaymentMethod.CASH
