@@ -153,6 +153,8 @@ async def test_she_sells_from_her_phone_and_records_it_in_two_taps(
             await record_in_two_taps(page, stack)
             assert troubles == []
 
+        is_idle = "SELECT count(*) = 0 FROM queue_messages WHERE available_at <= platform_now()"
+        await until(lambda: db.fetchval(is_idle))
         [order] = (await shop.call("GET", "/orders"))["data"]
         assert (order["status"], order["total"]["amount"]) == ("paid", 880000)
         assert (await shop.call("GET", "/reports/ai-share"))["total"]["chats"] == 1

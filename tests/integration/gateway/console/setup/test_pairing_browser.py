@@ -46,3 +46,26 @@ async def test_one_tap_replaces_an_expired_code(gateway_db, owner, tmp_path):
         await page.get_by_role("button", name="Get a new code").click()
         await expect(code).to_have_text("WXYZ-WXYZ")
         await expect(code).to_be_visible()
+
+
+async def test_a_mode_shows_only_what_matters_to_it(gateway_db, shop, owner, tmp_path):
+    await gateway_db.execute("UPDATE channels SET active = false WHERE id = $1", shop.channel_id)
+    async with open_browser() as browser, served(gateway_db, media_dir=tmp_path) as url:
+        context = await browser.new_context(locale="en", service_workers="block")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        await page.goto(f"{url}/console/settings/numbers/{shop.channel_id}")
+        demo = page.get_by_label("Let the demo model answer")
+        hours = page.get_by_text("Set your opening hours")
+        await expect(demo).to_be_hidden()
+        await expect(hours).to_be_hidden()
+
+        await page.get_by_label("while the shop is closed").check()
+        await expect(hours).to_be_visible()
+        await demo.check()
+        assert not await page_problems(page)
+        await page.get_by_role("button", name="Save this choice").click()
+
+        await expect(page.get_by_text("Until you save a choice")).to_be_hidden()
+        await expect(demo).to_be_checked()
