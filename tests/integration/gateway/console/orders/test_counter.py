@@ -427,6 +427,7 @@ async def test_a_cashier_sells_in_four_taps_from_home(gateway_db, shop, orders_a
         await expect(main.locator("h1")).to_have_text("New order for Sari")
         await expect(main.get_by_label("Note for Kopi Arabika")).to_have_value("giling halus")
         await main.get_by_label("Cash", exact=True).check()
-        await expect(main.get_by_label("Delivery to an address")).to_be_hidden()
+        await expect(main.get_by_label("Deposit (optional)")).to_be_hidden()
+        await expect(main.get_by_label("Pick-up at the shop")).to_be_checked()
         await main.get_by_role("button", name="Place the order").click()
         await expect(main.get_by_role("status")).to_contain_text("Sold for Rp66.000")
