@@ -1,6 +1,6 @@
 """A private contact on a Cloud API number."""
 
-from tests.support.commerce.private_contacts import SECRET, make_private, tables_with
+from tests.support.commerce.own_number.private_contacts import SECRET, make_private, tables_with
 from tests.support.fakes import meta_webhooks as hooks
 
 

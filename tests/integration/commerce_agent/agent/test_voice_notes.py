@@ -14,7 +14,7 @@ from llm_worker.infrastructure.persistence.llm_config_repository import SqlLLMCo
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
 from tests.support import rows
-from tests.support.commerce.private_contacts import make_private
+from tests.support.commerce.own_number.private_contacts import make_private
 from tests.support.commerce.voice_notes import open_chat as open_chat
 from tests.support.commerce.voice_notes import server as server
 from tests.support.fakes.fake_transcription import KEY, voice_note

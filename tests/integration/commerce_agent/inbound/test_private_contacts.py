@@ -18,7 +18,12 @@ from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.waha.errors import WahaUnavailable
 from tests.support import rows
-from tests.support.commerce.private_contacts import SECRET, contact_modes, make_private, tables_with
+from tests.support.commerce.own_number.private_contacts import (
+    SECRET,
+    contact_modes,
+    make_private,
+    tables_with,
+)
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks, file
 
 HOOKS = Webhooks(engine="GOWS")

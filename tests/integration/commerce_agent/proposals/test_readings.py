@@ -13,7 +13,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
 from tests.support.commerce.agent import provider as provider
-from tests.support.commerce.readings import PhoneChat, proposes
+from tests.support.commerce.own_number.readings import PhoneChat, proposes
 from tests.support.commerce.sales import ADD, SEARCH, a_sale, recap_sent, results
 from tests.support.fakes.scripted_model import ScriptedModel, asks
 from tests.support.waiting import until

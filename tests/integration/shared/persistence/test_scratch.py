@@ -18,7 +18,7 @@ HIDDEN = """
     follow_ups knowledge_questions labels ledger_entries llm_usage lost_sales
     memberships messages model_health
     notes order_lines order_numbers orders participants password_links
-    payment_accounts payment_events payment_proofs payments price_list_customers
+    payment_accounts payment_events payment_proofs payments price_list_customers proposals
     push_subscriptions queue_messages reply_corrections returns sale_entries sandbox_payments
     second_factors sends shipments simulator_customers simulator_messages stock_movements
     tenants ticket_boards ticket_comments ticket_events ticket_numbers tickets turn_steps turns

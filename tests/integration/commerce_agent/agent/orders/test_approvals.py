@@ -9,8 +9,8 @@ from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.domain.entities.orders.errors import NoApprovalWaiting
 from commerce_agent.domain.value_objects.deposits import DepositSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from tests.support.commerce.coffee_chat import OK
-from tests.support.commerce.coffee_chat import coffee as coffee
+from tests.support.commerce.own_number.coffee_chat import OK
+from tests.support.commerce.own_number.coffee_chat import coffee as coffee
 from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.commerce.sales import ADD
 from tests.support.fakes.scripted_model import asks

@@ -14,8 +14,16 @@ from commerce_agent.domain.value_objects.pricing import Discount, StaffDiscount,
 from shared.kernel.clock import utc_now
 from tests.support.commerce.delivery import order_to_surabaya, quote
 from tests.support.commerce.delivery import shop as shop
-from tests.support.commerce.haggle import HOME, OFFICE, OK, QUOTE, WAITING, propose, ship_to
-from tests.support.commerce.haggle import chat as chat
+from tests.support.commerce.own_number.haggle import (
+    HOME,
+    OFFICE,
+    OK,
+    QUOTE,
+    WAITING,
+    propose,
+    ship_to,
+)
+from tests.support.commerce.own_number.haggle import chat as chat
 from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.commerce.sales import ADD, SEARCH
 from tests.support.fakes.scripted_model import asks

@@ -12,8 +12,8 @@ from commerce_agent.application.services.payment_questions import (
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from shared.kernel.money import Money
-from tests.support.commerce.coffee_chat import OK
-from tests.support.commerce.coffee_chat import coffee as coffee
+from tests.support.commerce.own_number.coffee_chat import OK
+from tests.support.commerce.own_number.coffee_chat import coffee as coffee
 from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.fakes.scripted_model import asks
 

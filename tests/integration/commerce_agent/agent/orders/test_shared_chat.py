@@ -6,8 +6,8 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.services.turns.runner import TurnRun
-from tests.support.commerce.haggle import OK, propose
-from tests.support.commerce.haggle import chat as chat
+from tests.support.commerce.own_number.haggle import OK, propose
+from tests.support.commerce.own_number.haggle import chat as chat
 from tests.support.fakes.scripted_model import asks, says
 
 ASK = asks(("ask_staff", {"question": "Esnya bisa dipisah?"}))

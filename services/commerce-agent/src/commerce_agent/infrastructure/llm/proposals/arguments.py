@@ -4,13 +4,14 @@ from typing import Annotated, Final, Literal
 
 from pydantic import Field
 
+from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.infrastructure.llm.tools.arguments import Handle, ToolArguments
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import Amount, DealAmounts
 from shared.kernel import limits
 
 PROPOSE: Final = "propose"
 
-_Messages = Annotated[list[int], Field(min_length=1, max_length=40)]
+_Messages = Annotated[list[int], Field(min_length=1, max_length=limits.AGENT_QUOTES)]
 _Time = Annotated[str | None, Field(description="YYYY-MM-DD HH:MM, or only the day")]
 
 
@@ -18,14 +19,14 @@ class ItemArguments(ToolArguments):
     product: Handle | None = None
     name: Annotated[str, Field(max_length=limits.NAME, description="If it is no product")] = ""
     quantity: Annotated[int, Field(ge=1, le=100_000)]
-    options: Annotated[list[str], Field(max_length=20)] = []
+    options: Annotated[list[str], Field(max_length=limits.AGENT_OPTIONS)] = []
     note: Annotated[str, Field(max_length=limits.LINE_NOTE)] = ""
     price: Annotated[Amount, Field(description="Of one, with its options; 0 for a gift")] = None
 
 
 class OrderArguments(DealAmounts):
     messages: _Messages
-    items: Annotated[list[ItemArguments], Field(min_length=1, max_length=50)]
+    items: Annotated[list[ItemArguments], Field(min_length=1, max_length=MAX_LINES)]
     delivery: Annotated[
         Literal["pick_up", "shipping", "last_address"],
         Field(description="last_address: to their home, or as usual"),
@@ -55,8 +56,8 @@ class PaymentArguments(ToolArguments):
 
 
 class ProposeArguments(ToolArguments):
-    orders: Annotated[list[OrderArguments], Field(max_length=10)] = []
-    payments: Annotated[list[PaymentArguments], Field(max_length=20)] = []
+    orders: Annotated[list[OrderArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
+    payments: Annotated[list[PaymentArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
     withdraw: Annotated[list[str], Field(description="Open proposals that no longer hold")] = []
     reply: Annotated[str, Field(max_length=limits.AGENT_REPLY)] = ""
     needs_no_reply: bool = False

@@ -37,7 +37,7 @@ _Address = Annotated[str, Field(pattern=r"^[0-9]{1,32}@(c\.us|lid)$")]
 
 
 class TickedContact(BaseModel):
-    addresses: tuple[_Address, ...] = Field(min_length=1, max_length=2)
+    addresses: tuple[_Address, ...] = Field(min_length=1, max_length=limits.CHAT_ADDRESSES)
     name: str = Field(default="", max_length=limits.NAME)
 
 

@@ -8,7 +8,7 @@ from commerce_agent.application.services.orders.adjustments import OrderAdjustme
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.services.customer_texts.deals import waiting_line
 from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
-from tests.support.commerce.coffee_chat import CoffeeChat
+from tests.support.commerce.own_number.coffee_chat import CoffeeChat
 from tests.support.commerce.sales import ADD, SEARCH, results
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
