@@ -15,8 +15,8 @@ FOLDER: Final = Path(__file__).parents[1] / "panduan"
 CONTENTS: Final = "README"
 
 TOPICS: Final = {
-    "buka-toko": "setup settings/shop settings/numbers settings/team",
     "nomor-sendiri": "proposals",
+    "buka-toko": "setup settings/shop settings/numbers settings/team",
     "produk": "products settings/storefront",
     "pembayaran": "payments settings/payment-methods settings/bank-feed settings/tax",
     "pengiriman": "packing shipments/tracking settings/shipping",
