@@ -152,3 +152,17 @@ async def test_credit_lets_the_goods_leave_and_has_its_day(stall):
 
     assert datetime.fromisoformat(order["due_at"]) == payday
     assert "ship" in order["actions"]
+
+
+@pytest.mark.parametrize(
+    ("sku", "hours_ago", "status"),
+    [("KEBAYA-M", 0, "draft"), ("GAMIS-M", 5, "draft"), ("GAMIS-M", 0, "cancelled")],
+)
+async def test_a_basket_that_is_another_purchase_stays(stall, sku, hours_ago, status):
+    basket = await stall.recap()
+    agreed_at = utc_now() - timedelta(hours=hours_ago)
+
+    order = await stall.recorded(stall.dress(sku=sku), agreed_at=agreed_at, is_handed_over=True)
+
+    assert order["customer_id"] == basket["customer_id"]
+    assert (await stall.order(basket))["status"] == status

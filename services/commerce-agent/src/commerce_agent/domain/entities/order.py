@@ -274,6 +274,10 @@ class Order(Negotiation, Approval, Fulfilment, RefundBook):
 
     def sell_at_counter(self) -> None:
         self.at_counter = True
+        self.place_beside_basket()
+
+    def place_beside_basket(self) -> None:
+        self.is_beside_basket = True
 
     def become_recorded(self, *, agreed_at: datetime) -> None:
         """Stand for a sale that staff agreed with the customer at this time."""

@@ -131,7 +131,7 @@ class StaffOrderService:
     ) -> Order:
         """Confirm a new order, which replaces the customer's basket.
 
-        A sale at the counter replaces only a basket that it started from and has goods of.
+        A sale at the counter or a recorded one leaves a basket that is another purchase.
         With ``order_id``, a repeated call returns the order that the first one placed. With
         ``notify``, the customer is told of an order that replaces another.
 
@@ -140,18 +140,21 @@ class StaffOrderService:
             OutOfStock, TooManyUnpaidOrders, and as `quote`: nothing is changed.
         """
         async with self.uow(tenant_id) as uow:
-            basket = await uow.orders.find_draft(new.customer_id)  # serializes repeated calls
+            draft = await uow.orders.find_draft(new.customer_id)  # serializes repeated calls
             if order_id is not None and (placed := await uow.orders.find(order_id)):
                 return placed
-            basket = _replaced_basket(basket, new)
+            basket = _replaced_basket(draft, new)
             _require_no_waiting_deal(basket, new)
             at = await uow.now()
             if basket is not None:
                 basket.cancel(actor=actor, reason="Replaced by an order that staff made", at=at)
                 await uow.flush()
-            if new.at_counter:
+            keeps_basket = draft is not None and basket is None
+            if new.at_counter or keeps_basket:
                 await add_walk_in_customer(uow)
             order = await _start(uow, new, order_id=order_id, at=at)
+            if keeps_basket:
+                order.place_beside_basket()
             await _fill(uow, order, new, basket if new.from_basket else None, warnings)
             if expected_total not in (None, order.total.amount):
                 raise RecapOutdated("A price or fee has changed. Check the new total.")
@@ -197,13 +200,17 @@ async def _set_time_to_pay(
 
 
 def _replaced_basket(basket: Order | None, new: NewOrder) -> Order | None:
-    """Return the basket, unless the new order is a sale at the counter of something else."""
-    if basket is None or not new.at_counter:
-        return basket
+    """Return the basket, unless a sale at the counter or a recorded one is another purchase."""
+    if basket is None:
+        return None
     sold = {item.product_id for item in new.items}
-    is_bought = (new.from_basket or new.recorded) and any(
-        line.product_id in sold for line in basket.lines
-    )
+    shares_goods = any(line.product_id in sold for line in basket.lines)
+    if new.recorded and not (new.from_basket or new.replaces):
+        agreed_at = new.recorded.agreed_at
+        is_later = agreed_at is not None and basket.created_at > agreed_at
+        is_bought = basket.id == new.recorded.basket_id or (shares_goods and not is_later)
+    else:
+        is_bought = not new.at_counter or (new.from_basket and shares_goods)
     return basket if is_bought else None
 
 

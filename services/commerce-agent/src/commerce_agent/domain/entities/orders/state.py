@@ -119,6 +119,8 @@ class OrderState(Aggregate):
     """When money last came, or staff last dealt with what is unpaid."""
     at_counter: bool = field(default=False, init=False)
     """True while it is placed, paid and handed over in one step. Only its events store this."""
+    is_beside_basket: bool = field(default=False, init=False)
+    """True while it is placed for a customer who may keep another draft. It is not stored."""
 
     @property
     def waiting_deal(self) -> Deal | None:

@@ -232,8 +232,8 @@ class SqlOrderRepository(TenantStore):
             row = _to_row(order)
             lines = row.pop("lines")
             # An order begins as a draft, and a customer has only one. So that their basket can
-            # stay, a sale at the counter is the walk-in customer's until it is confirmed.
-            customer_id = WALK_IN if order.at_counter else order.customer_id
+            # stay, an order beside it is the walk-in customer's until it is confirmed.
+            customer_id = WALK_IN if order.is_beside_basket else order.customer_id
             await self._connection.execute(
                 insert(orders).values(
                     tenant_id=self._tenant_id,
@@ -260,7 +260,7 @@ class SqlOrderRepository(TenantStore):
                 # An unpaid order's credits can be taken back, and an earlier sale keeps them.
                 await close_bill(self._connection, order, stays_sold=False)
             own = {name: value for name, value in changes.items() if name != "lines"}
-            if order.at_counter and "confirmed_at" in changes:
+            if order.is_beside_basket and "confirmed_at" in changes:
                 own["customer_id"] = order.customer_id
             # All of them, because those of the loaded row may have been stale.
             own |= derived_values(order) | {"derived_version": order.version + 1}
