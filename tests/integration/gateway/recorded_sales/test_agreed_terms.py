@@ -1,12 +1,14 @@
 """A recorded sale has the prices, the time and the credit that staff agreed."""
 
+import asyncio
 from dataclasses import replace
 from datetime import datetime, timedelta
 from uuid import UUID
 
 import pytest
 
-from commerce_agent.application.services.proposals.orders import differences
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
+from commerce_agent.application.services.proposals.orders import differences, new_order
 from commerce_agent.domain.entities.order import OrderNotOpen
 from commerce_agent.domain.entities.proposals.content import ProposedLine
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
@@ -20,6 +22,7 @@ from tests.support.gateway.console import text_of
 from tests.support.gateway.corrections import charges, lines, rupiah
 from tests.support.gateway.orders import HOME, SELLING
 from tests.support.gateway.packing import ADDRESS
+from tests.support.waiting import until
 
 PARCEL = Delivery(method=DeliveryMethod.SHIPPING, address=ADDRESS)
 
@@ -166,3 +169,18 @@ async def test_a_basket_that_is_another_purchase_stays(stall, sku, hours_ago, st
 
     assert order["customer_id"] == basket["customer_id"]
     assert (await stall.order(basket))["status"] == status
+
+
+async def test_pricing_a_change_locks_its_basket_before_the_original(stall):
+    original = await stall.place(stall.sale())
+    basket_id = UUID((await stall.recap())["id"])
+    change = stall.sale(replaces=original.id, basket_id=basket_id)
+    new = new_order(change, stall.customer, actor="Ibu")
+
+    async with stall.uow(stall.shop.id) as uow:
+        await uow.orders.get(basket_id)
+        quote = asyncio.create_task(StaffOrderService(stall.uow).quote(stall.shop.id, new))
+        await until(lambda: stall.db.fetchval("SELECT count(*) FROM pg_locks WHERE NOT granted"))
+        await uow.orders.get(original.id)
+
+    assert (await quote).replaces == original.id

@@ -254,6 +254,8 @@ async def _fill(
     uow: UnitOfWork, order: Order, new: NewOrder, basket: Order | None, warnings: Warnings | None
 ) -> None:
     at = order.created_at
+    # A basket is locked before the order that it changes.
+    agreed_basket = await find_agreed_basket(uow, order, new.recorded) if new.recorded else None
     if new.replaces is not None:
         original = await uow.orders.get(new.replaces)
         if original.customer_id != order.customer_id:
@@ -262,10 +264,8 @@ async def _fill(
         link_change(order, original)
     if new.is_silent is not None:
         order.set_silent(new.is_silent)
-    agreed_basket = None
     if new.recorded:
         order.become_recorded(agreed_at=new.recorded.agreed_at or at)
-        agreed_basket = await find_agreed_basket(uow, order, new.recorded)
     basket = agreed_basket or basket
     if basket is not None and basket.replaces == new.replaces:
         order.carry_delivery(basket.delivery)  # a new address then ends the fee that staff set
