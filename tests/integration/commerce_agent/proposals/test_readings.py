@@ -7,7 +7,9 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.readings import ReadingFailed
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.requests import NoReplyProposed, ReadingRequests
+from commerce_agent.application.services.proposals.reviews import ProposalReviews
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import gateways as gateways
@@ -277,6 +279,54 @@ async def test_a_yes_after_her_line_is_proposed_without_a_model(after_recap):
     [renewed] = await chat.proposals()
     assert (renewed.content, len(renewed.quoted_ids)) == (first.content, 3)
     assert await chat.env.count("orders", "status <> 'draft'") == 0
+
+
+@pytest.mark.parametrize("is_cancelled", [True, False])
+async def test_a_yes_is_outdated_once_its_basket_changes(after_recap, is_cancelled):
+    chat = after_recap
+    await chat.says("> Esnya saya lebihin ya", "YA")
+    await chat.read(proposes())
+    open_uow = partial(SqlUnitOfWork, chat.env.work.database)
+    reviews = ProposalReviews(open_uow, StaffOrderService(open_uow))
+    review = partial(reviews.of_chat, chat.env.tenant, await chat.env.conversation_id())
+    [before] = await review()
+
+    async with chat.uow() as uow:
+        basket = await uow.orders.get(before.proposal.content.basket_id)
+        if is_cancelled:
+            basket.cancel(actor="Ibu", reason="", at=await uow.now())
+        else:
+            basket.set_note("tanpa gula")
+        await uow.commit()
+
+    [after] = await review()
+    assert (before.obstacle, after.obstacle.code) == (None, "proposal_outdated")
+
+
+async def test_another_recap_withdraws_the_yes_to_the_earlier_one(after_recap):
+    chat = after_recap
+    await chat.says("> Esnya saya lebihin ya", "YA")
+    await chat.read(proposes())
+    await chat.env.db.execute("UPDATE orders SET shown_digest = repeat('a', 64)")
+    await chat.says("sebentar")
+    await chat.read(proposes())
+
+    assert await chat.proposals() == []
+
+
+async def test_only_a_model_renews_its_own_proposal_of_a_basket(after_recap):
+    chat = after_recap
+    await chat.says("> 22rb aja satunya", "boleh deh bu, saya ambil")
+    order = {"messages": list(range(1, 20)), "items": [ITEM]}
+    await chat.read(asks(SEARCH), proposes(orders=[order]))
+    [proposal] = await chat.proposals()
+    assert proposal.content.basket_id
+
+    await chat.env.db.execute("UPDATE tenants SET llm_config_name = 'offline'")
+    await chat.says("eh ga jadi")
+    await chat.read()
+
+    assert await chat.is_outdated()
 
 
 async def test_a_model_can_drop_a_yes_to_another_question_for_good(after_recap):

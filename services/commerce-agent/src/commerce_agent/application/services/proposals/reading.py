@@ -13,11 +13,13 @@ from uuid import UUID
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.readings import ChatReader, ChatToRead, Reading, ReadingFailed
+from commerce_agent.application.ports.turns.sent_questions import PendingRecap
 from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, AgentUnavailable
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.inbound.stop_requests import settle_waiting
 from commerce_agent.application.services.model_health.outage import open_model_ticket, record_outage
 from commerce_agent.application.services.proposals.recaps import (
+    has_newer_recap,
     is_of_recap,
     propose_recap,
     with_later_messages,
@@ -139,7 +141,7 @@ class ReadingService:
             turn=turn,
             unanswered=message_steps(snapshot),
             transcript=transcript,
-            proposals=_still_counting(proposals, transcript),
+            proposals=_still_counting(proposals, transcript, turn.asked),
             basket=await uow.orders.find(turn.asked.question.order_id) if turn.asked else None,
             may_reply=must_reply or (is_with_staff and bool(snapshot.waiting)),
             must_reply=must_reply,
@@ -211,11 +213,13 @@ async def _should_read(uow: UnitOfWork, conversation: Conversation) -> bool:
 
 
 def _still_counting(
-    proposals: Sequence[Proposal], transcript: Sequence[TranscriptLine]
+    proposals: Sequence[Proposal], transcript: Sequence[TranscriptLine], asked: PendingRecap | None
 ) -> list[Proposal]:
     """Return the earlier orders and payments, without those that have to be proposed anew."""
     changed = {
-        each.id for each in proposals if each.is_open and has_changed_quote(each, transcript)
+        each.id
+        for each in proposals
+        if each.is_open and (has_changed_quote(each, transcript) or has_newer_recap(each, asked))
     }
     counting = []
     for proposal in proposals:

@@ -16,6 +16,7 @@ from commerce_agent.domain.services.catalogue.option_choice import requests_for
 from commerce_agent.domain.services.proposals.transcript import TranscriptLine
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.ids import MessageId
+from commerce_agent.domain.value_objects.orders.selling import Recap
 
 
 def propose_recap(chat: ChatToRead, earlier: Sequence[Proposal]) -> Proposal | None:
@@ -23,10 +24,10 @@ def propose_recap(chat: ChatToRead, earlier: Sequence[Proposal]) -> Proposal | N
     asked = chat.turn.asked
     if asked is None or chat.basket is None:
         return None
-    if any(is_of_recap(proposal) for proposal in chat.proposals if proposal.is_open):
+    if any(_has_basket(proposal) for proposal in chat.proposals if proposal.is_open):
         return None
     since = [line for line in chat.transcript if line.at > asked.at]
-    read_at = max((each.created_at for each in earlier if is_of_recap(each)), default=asked.at)
+    read_at = max((each.created_at for each in earlier if _has_basket(each)), default=asked.at)
     yes = next((line for line in since if line.at > read_at and _is_yes(line, asked)), None)
     if yes is None:
         return None
@@ -41,6 +42,20 @@ def with_later_messages(proposal: Proposal, chat: ChatToRead) -> Proposal:
 
 
 def is_of_recap(proposal: Proposal) -> bool:
+    """Check for an order that code has proposed, and not a model."""
+    return _recap_of(proposal) is not None
+
+
+def has_newer_recap(proposal: Proposal, asked: PendingRecap | None) -> bool:
+    """Check whether the customer was sent another recap than the one that was proposed."""
+    return asked is not None and _recap_of(proposal) not in (None, asked.question.recap)
+
+
+def _recap_of(proposal: Proposal) -> Recap | None:
+    return proposal.content.recap if isinstance(proposal.content, ProposedOrder) else None
+
+
+def _has_basket(proposal: Proposal) -> bool:
     return isinstance(proposal.content, ProposedOrder) and proposal.content.basket_id is not None
 
 
@@ -64,6 +79,7 @@ def _as_proposed(basket: Order, agreed_at: datetime) -> ProposedOrder:
         note=basket.note,
         replaces=basket.replaces,
         basket_id=basket.id,
+        recap=basket.recap,
     )
 
 

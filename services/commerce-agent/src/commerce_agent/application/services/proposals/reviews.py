@@ -18,7 +18,7 @@ from commerce_agent.application.services.proposals.orders import (
     new_order,
     usual_fee,
 )
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import (
@@ -151,12 +151,22 @@ class ProposalReviews:
                 differences=differences(proposed, order),
                 warnings=warnings,
             )
-            if proposed.replaces is None:  # a change may use the units that its original holds
-                async with self.uow(tenant_id) as uow:
+            async with self.uow(tenant_id) as uow:
+                await _require_same_basket(uow, proposed)
+                if proposed.replaces is None:  # a change may use the units that its original holds
                     await uow.stock.require_available(order)
         except (Invalid, NotFound, Conflict) as error:
             return replace(review, problem=error)
         return review
+
+
+async def _require_same_basket(uow: UnitOfWork, proposed: ProposedOrder) -> None:
+    """Raise `ProposalOutdated` if the basket of a recap was changed or cancelled after the yes."""
+    if proposed.basket_id is None or proposed.recap is None:
+        return
+    basket = await uow.orders.get(proposed.basket_id)
+    if not basket.is_open or basket.recap != proposed.recap:
+        raise ProposalOutdated("The basket has changed since the customer's yes. Check the chat.")
 
 
 def _review_payment(

@@ -9,6 +9,7 @@ from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, DealTerms
+from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from shared.kernel.money import Money
 
@@ -61,6 +62,8 @@ class ProposedOrder:
     """The recorded, unpaid order that this one changes."""
     basket_id: OrderId | None = None
     """The basket whose recap the customer agreed to. Its voucher and prices carry over."""
+    recap: Recap | None = None
+    """Set if code copied the basket after a yes. It holds only while the basket is the same."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
