@@ -353,3 +353,13 @@ async def test_staff_get_a_checked_reply_on_request(chat, repair):
             await reply
     else:
         assert await reply == repair
+
+
+async def test_a_payment_follows_an_order_that_is_withdrawn_and_proposed_anew(chat):
+    await sold(chat)
+    await chat.says("> tadi jadinya 3 ya")
+    anew = ORDER | {"messages": [1, 2, 4], "items": [ITEM | {"quantity": 3}]}
+    await chat.read(asks(SEARCH), proposes(withdraw=["#1"], orders=[anew]))
+
+    order, payment = await chat.proposals()
+    assert (order.content.lines[0].quantity, payment.content.order_id) == (3, order.id)

@@ -123,7 +123,15 @@ class Resolver:
         proposal = self._checked(content, quoted, changed)
         if isinstance(changed, Proposal):
             self._withdrawn[changed.id] = proposal.id
+        self._succeed_withdrawn(proposal)
         return proposal
+
+    def _succeed_withdrawn(self, order: Proposal) -> None:
+        """Let an order take the payments of a withdrawn one whose messages it quotes."""
+        for earlier in self.chat.proposals:
+            is_dropped = earlier.id in self._withdrawn and self._withdrawn[earlier.id] is None
+            if is_dropped and set(earlier.quoted_ids) & set(order.quoted_ids):
+                self._withdrawn[earlier.id] = order.id
 
     async def _line(self, item: ItemArguments) -> ProposedLine:
         price = to_money(self.context, item.price)
