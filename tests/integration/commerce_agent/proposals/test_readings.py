@@ -7,10 +7,12 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.readings import ReadingFailed
+from commerce_agent.application.ports.turns.shop_agent import AgentUnavailable
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.requests import NoReplyProposed, ReadingRequests
 from commerce_agent.application.services.proposals.reviews import ProposalReviews
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
+from commerce_agent.infrastructure.llm.draft_check import DraftCheck
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
@@ -363,3 +365,14 @@ async def test_a_payment_follows_an_order_that_is_withdrawn_and_proposed_anew(ch
 
     order, payment = await chat.proposals()
     assert (order.content.lines[0].quantity, payment.content.order_id) == (3, order.id)
+
+
+async def test_an_outage_of_the_reply_check_drops_only_the_reply(chat, monkeypatch):
+    async def unavailable(*_):
+        raise AgentUnavailable(cause="circuit_open")
+
+    monkeypatch.setattr(DraftCheck, "problems", unavailable)
+    await chat.says(*SALE, "kapan sampai?")
+
+    assert await chat.read(asks(SEARCH), proposes(orders=[ORDER], reply="Segera, Kak.")) == "done"
+    assert [each.content.kind for each in await chat.proposals()] == ["order"]

@@ -19,6 +19,7 @@ from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS
 from commerce_agent.application.ports.readings import ChatToRead, Reading, ReadingFailed
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentMisconfigured,
+    AgentUnavailable,
     DraftRejectedStep,
     EffectKey,
     JournalStep,
@@ -216,7 +217,18 @@ class _ReadingRun:
         self._has_refused_amount = resolver.has_refused_amount
         if resolver.problems or not chat.may_reply:
             return reading, resolver.problems
+        try:
+            return await self._with_reply(reading, arguments, response)
+        except AgentUnavailable:
+            if chat.must_reply:
+                raise
+            return reading, []  # orders and payments need no checking model
 
+    async def _with_reply(
+        self, reading: Reading, arguments: ProposeArguments, response: ModelResponseStep
+    ) -> tuple[Reading, list[str]]:
+        """Add the reply if it passes its check. Raises `AgentUnavailable`."""
+        chat = self._chat
         blocks = [replace(each, is_owed=False) for each in view.blocks(self._journal.steps)]
         text = insert_blocks(to_whatsapp(arguments.reply), blocks)
         if not text:
