@@ -4,6 +4,10 @@ import pytest
 import pytest_asyncio
 
 from ai_platform.backup.pending_work import settle_pending_work
+from commerce_agent.domain.entities.proposals.content import ProposedPayment
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
+from shared.kernel.clock import utc_now
+from shared.kernel.money import Money
 from tests.support.gateway.app import a_shop
 from tests.support.gateway.team import a_browser
 from tests.support.gateway.work import WorkShop
@@ -146,3 +150,25 @@ async def test_proposals_alert_once_each_evening(platform, work, quiet_from, hou
     assert await titles_after(0.5) == ["Sales to record (2)"]
     assert await titles_after(12) == ["Sales to record (2)"]
     assert await titles_after(12) == ["Sales to record (2)", "Sales to record (4)"]
+
+
+async def test_a_recorded_proposal_alerts_only_the_other_members(platform, work):
+    owner = await a_browser(platform, work.shop, "owner")
+    admin = await a_browser(platform, work.shop, "admin", name="Eka")
+    chat = await work.chat()
+    order = await work.proposed_order(chat, payment_method=PaymentMethod.CASH)
+    payment = ProposedPayment(
+        order_id=order,
+        amount=None,
+        method=ManualMethod.CASH,
+        paid_at=utc_now(),
+        paid_before=Money(0, "IDR"),
+    )
+
+    for proposal in (order, await work.propose(chat, payment)):
+        url = f"/v1/crm/tenants/{work.shop.slug}/proposals/{proposal}/accept"
+        (await platform.http.post(url, json={}, headers=owner.headers)).raise_for_status()
+    await platform.work()
+
+    assert owner.titles == []
+    assert any("is paid" in title for title in admin.titles)

@@ -22,3 +22,6 @@ class ProposalCreated(ProposalEvent):
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ProposalClosed(ProposalEvent):
     name: ClassVar[str] = "proposal.closed"
+
+    actor: str = ""
+    """Who recorded its order or payment."""

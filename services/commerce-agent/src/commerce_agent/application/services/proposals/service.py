@@ -164,10 +164,14 @@ class ProposalService:
             proposal.require_open()
             wanted = [(await uow.orders.get(key), claim) for key, claim in claims.items()]
             [receipt] = await book_receipts(uow, wanted, method, amount, actor, options, self.rng)
-            proposal.close(ProposalStatus.EDITED, at=receipt.created_at, recorded_as=receipt.id)
+            proposal.close(
+                ProposalStatus.EDITED, at=receipt.created_at, recorded_as=receipt.id, actor=actor
+            )
             await uow.commit()
 
-    async def close_edited(self, tenant_id: TenantId, proposal_id: ProposalId) -> None:
+    async def close_edited(
+        self, tenant_id: TenantId, proposal_id: ProposalId, *, actor: str
+    ) -> None:
         """Close a proposal that staff record through a form. A repeated call changes nothing.
 
         Call it first in the form's `all_or_nothing` block, because it locks the chat.
@@ -176,7 +180,7 @@ class ProposalService:
         async with self.uow(tenant_id) as uow:
             proposal, _ = await _lock(uow, proposal_id)
             if proposal.status is not ProposalStatus.EDITED:
-                proposal.close(ProposalStatus.EDITED, at=await uow.now())
+                proposal.close(ProposalStatus.EDITED, at=await uow.now(), actor=actor)
             await uow.commit()
 
     async def _place(
@@ -193,7 +197,7 @@ class ProposalService:
                 customer_id = conversation.customer_id
                 await uow.orders.find_draft(customer_id)  # waits for an order that is being placed
                 _require_new(await find_in_books(uow, proposal, customer_id), acceptance)
-                proposal.close(ProposalStatus.ACCEPTED, at=await uow.now())
+                proposal.close(ProposalStatus.ACCEPTED, at=await uow.now(), actor=acceptance.actor)
                 await uow.commit()
             await self.reviews.orders.place(
                 tenant_id,
@@ -236,7 +240,12 @@ class ProposalService:
             [receipt] = await book_receipts(
                 uow, [(order, None)], method, review.total, acceptance.actor, options, self.rng
             )
-            proposal.close(ProposalStatus.ACCEPTED, at=receipt.created_at, recorded_as=receipt.id)
+            proposal.close(
+                ProposalStatus.ACCEPTED,
+                at=receipt.created_at,
+                recorded_as=receipt.id,
+                actor=acceptance.actor,
+            )
             await uow.commit()
         return proposal
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from typing import Self
+from typing import Any, Self
 from uuid import UUID
 
 from commerce_agent.domain.entities.proposals.content import (
@@ -14,7 +14,6 @@ from commerce_agent.domain.entities.proposals.content import (
 from commerce_agent.domain.events.proposal_events import (
     ProposalClosed,
     ProposalCreated,
-    ProposalEvent,
 )
 from commerce_agent.domain.value_objects.ids import ProposalId
 from shared.kernel.errors import Conflict, NotFound
@@ -109,7 +108,7 @@ class Proposal(Aggregate):
             quoted_ids=quoted_ids,
             created_at=at,
         )
-        proposal._announce(ProposalCreated, at)
+        proposal._record(ProposalCreated(**proposal._event_fields(at)))
         return proposal
 
     @property
@@ -133,21 +132,24 @@ class Proposal(Aggregate):
             raise ProposalDecided
 
     def close(
-        self, status: ProposalStatus, *, at: datetime, recorded_as: UUID | None = None
+        self,
+        status: ProposalStatus,
+        *,
+        at: datetime,
+        recorded_as: UUID | None = None,
+        actor: str = "",
     ) -> None:
         """End an open proposal. Raises as `require_open` does."""
         self.require_open()
         self.status = status
         self.decided_at = at
         self.recorded_as = recorded_as
-        self._announce(ProposalClosed, at)
+        self._record(ProposalClosed(**self._event_fields(at), actor=actor))
 
-    def _announce(self, event: type[ProposalEvent], at: datetime) -> None:
-        self._record(
-            event(
-                tenant_id=self.tenant_id,
-                occurred_at=at,
-                proposal_id=self.id,
-                conversation_id=self.conversation_id,
-            )
-        )
+    def _event_fields(self, at: datetime) -> dict[str, Any]:
+        return {
+            "tenant_id": self.tenant_id,
+            "occurred_at": at,
+            "proposal_id": self.id,
+            "conversation_id": self.conversation_id,
+        }

@@ -29,6 +29,7 @@ from commerce_agent.domain.events.order_events import (
 )
 from commerce_agent.domain.events.payment_events import CustomerProofUnmatched
 from commerce_agent.domain.events.product_events import StockLow
+from commerce_agent.domain.events.proposal_events import ProposalClosed
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.tenants.role import Role
@@ -46,6 +47,8 @@ _BATCH_SIZE: Final = 500
 _MAX_LOW_STOCK_ALERTS: Final = 5
 """For one action, such as an import. Each alert opens the list of all that is low."""
 _WAITING_REASONS: Final = (Attention.ARRIVED_LATE, Attention.UNREADABLE)
+_SALE_KINDS: Final = (AlertKind.CASH_ORDER, AlertKind.ORDER_PAID, AlertKind.PART_PAID)
+"""These are no news to the member who records a proposal."""
 _KINDS: Final = {
     ConversationHandedOver.name: AlertKind.NEEDS_PERSON,
     AttentionNeeded.name: AlertKind.NEEDS_PERSON,
@@ -119,13 +122,15 @@ class SqlAlertDispatcher:
 
 async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
     values = {"tenant": tx.tenant_id, "most": _BATCH_SIZE, "max_age": MAX_ALERT_AGE}
-    values |= {"names": [*_KINDS], "shop_pause": SHOP_PAUSE, "model_outage": MODEL_OUTAGE}
+    values |= {"names": [*_KINDS, ProposalClosed.name]}
+    values |= {"shop_pause": SHOP_PAUSE, "model_outage": MODEL_OUTAGE}
     events = (await tx.connection.execute(_NEW_EVENTS, values)).all()
     if not events:
         return
     # one action can record several events, such as a hand-over and its assignment
     alerted: set[tuple[str, UUID, UUID]] = set()
     low_stock_alerts: Counter[str] = Counter()
+    recorders = {(e.tx, e.body.get("actor")) for e in events if e.name == ProposalClosed.name}
     for event in events:
         kind = _KINDS.get(event.name)
         subject = _subject(kind, event) if kind else None
@@ -137,6 +142,8 @@ async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
                 continue
         for member in _audience(kind, event, members):
             if kind in member.muted or (event.tx, subject, member.id) in alerted:
+                continue
+            if kind in _SALE_KINDS and (event.tx, member.name) in recorders:
                 continue
             alerted.add((event.tx, subject, member.id))
             for target in member.targets:

@@ -324,7 +324,7 @@ async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings)
             raise ProposalNotFound
     async with all_or_nothing():
         if form.proposal:
-            await view.proposals.close_edited(view.tenant_id, form.proposal)
+            await view.proposals.close_edited(view.tenant_id, form.proposal, actor=view.caller.name)
         return await view.staff_orders.place(
             view.tenant_id,
             new,
