@@ -169,4 +169,7 @@ BLOCKERS: Final = (
     Blocker("0163", "Silent orders in progress", "send their customers messages",
             orders.c.is_silent & orders.c.status.in_(IN_PROGRESS_STATUSES),
             "Complete or cancel them, or switch their messages on."),
+    Blocker("0163", "Orders in progress at agreed prices", "correct them at the catalogue's prices",
+            _has(orders.c.terms, "$.sheets[*].agreed") & orders.c.status.in_(IN_PROGRESS_STATUSES),
+            "Complete or cancel them."),
 )  # fmt: skip
