@@ -1,7 +1,7 @@
 """The deposit rules of a shop or a product."""
 
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import time, timedelta
 from typing import Final
 
 from shared.kernel.errors import Invalid
@@ -9,6 +9,8 @@ from shared.kernel.errors import Invalid
 MAX_DEPOSIT: Final = 10**12
 MAX_DUE_DAYS: Final = 365
 DEFAULT_DUE_DAYS: Final = 7
+DUE_TIME: Final = time(12)
+"""The local time at which money is due on an agreed day."""
 ROUNDING_STEP: Final = 1000
 """In rupiah."""
 

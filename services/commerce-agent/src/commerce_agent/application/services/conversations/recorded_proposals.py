@@ -16,13 +16,15 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedPayment,
     ProposedReply,
 )
-from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.entities.proposals.proposal import (
+    SAME_OCCASION,
+    Proposal,
+    ProposalStatus,
+)
 from commerce_agent.domain.events.proposal_events import ProposalCreated
 from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
 from shared.kernel.money import Money
 
-_SAME_OCCASION: Final = timedelta(hours=12)
-"""Less than a day, because a regular may order the same every day."""
 _MAX_SIMILAR: Final = 3
 
 
@@ -86,10 +88,10 @@ async def _find_order(
     uow: UnitOfWork, proposed: ProposedOrder, customer_id: CustomerId, *, taken: Set[UUID]
 ) -> InBooks:
     start = proposed.agreed_at
-    end = start + _SAME_OCCASION
+    end = start + SAME_OCCASION
     others = [
         order
-        for order in await uow.proposals.orders_since(customer_id, start - _SAME_OCCASION)
+        for order in await uow.proposals.orders_since(customer_id, start - SAME_OCCASION)
         if order.id != proposed.replaces and order.id not in taken
     ]
     for order in others:
@@ -126,8 +128,8 @@ async def _find_payment(
             continue
         is_equal = proposed.amount == Money(receipt.balance.captured, order.currency)
         delay = (receipt.paid_at or receipt.created_at) - proposed.paid_at
-        if is_equal and has_new_money and timedelta(0) <= delay <= _SAME_OCCASION:
+        if is_equal and has_new_money and timedelta(0) <= delay <= SAME_OCCASION:
             return InBooks(is_recorded=True, recorded_as=receipt.id, order=order)
-        if is_equal or delay >= -_SAME_OCCASION or receipt.created_at >= proposed.paid_at:
+        if is_equal or delay >= -SAME_OCCASION or receipt.created_at >= proposed.paid_at:
             similar.append(receipt)
     return InBooks(similar=similar, order=order)

@@ -4,7 +4,7 @@ Each runs in the caller's transaction.
 """
 
 from dataclasses import replace
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.services.order_numbers import allocate_number
@@ -30,6 +30,7 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.orders.approvals import needs_approval
 from commerce_agent.domain.services.payments.deadlines import hold_for, hold_until_pick_up
+from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
 from commerce_agent.domain.value_objects.orders.selling import Recap
@@ -159,7 +160,7 @@ async def _await_payment(
         await uow.flush()  # the database follows the statuses one at a time
         await complete_sale(uow, order, at=at)
     elif (credit := order.adjustments.credit) and not order.collect_later:
-        due_at = datetime.combine(credit.pay_on, time(12), ZoneInfo(tenant.timezone))
+        due_at = datetime.combine(credit.pay_on, DUE_TIME, ZoneInfo(tenant.timezone))
         order.allow_collect_later(at=at, due_at=due_at, actor=credit.actor)
         await process_rest(uow, order, at=at)
     elif order.is_on_credit:

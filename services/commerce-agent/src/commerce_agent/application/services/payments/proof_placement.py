@@ -29,6 +29,7 @@ from commerce_agent.domain.entities.payments.proof import (
     ProofStatus,
     UnmatchedProof,
 )
+from commerce_agent.domain.entities.proposals.proposal import SAME_OCCASION
 from commerce_agent.domain.events.payment_events import CustomerProofUnmatched
 from commerce_agent.domain.services.orders.changes import is_change_void
 from commerce_agent.domain.services.payments.proof_matching import (
@@ -42,8 +43,6 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
 
 _UNCHECKED_AFTER: Final = timedelta(days=1)
-_SAME_TRANSFER_WITHIN: Final = timedelta(hours=12)
-"""Less than a day, because a regular may pay the same every day."""
 _MAX_PROOFS: Final = 10
 """Of one order, and of one customer without an order."""
 
@@ -338,7 +337,7 @@ async def _acknowledged_receipts(uow: UnitOfWork, order: Order) -> list[Payment]
         and receipt.method != ManualMethod.CASH
         and receipt.balance.captured != order.due_now.amount
         and await uow.proposals.has_booked(receipt)
-        and (receipt.paid_at or receipt.created_at) > await uow.now() - _SAME_TRANSFER_WITHIN
+        and (receipt.paid_at or receipt.created_at) > await uow.now() - SAME_OCCASION
     ]
 
 

@@ -1,9 +1,9 @@
 """Proposal entity: something that the agent has read in a chat, for staff to accept."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import Any, Self
+from typing import Any, Final, Self
 from uuid import UUID
 
 from commerce_agent.domain.entities.proposals.content import (
@@ -19,6 +19,9 @@ from commerce_agent.domain.value_objects.ids import ProposalId
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ConversationId, TenantId, new_id
+
+SAME_OCCASION: Final = timedelta(hours=12)
+"""How far apart two records of one sale or payment can be. A regular may repeat it each day."""
 
 
 class ProposalNotFound(NotFound):

@@ -1,7 +1,7 @@
 """Orders that are not paid in full: asking for the rest, and collecting later."""
 
-from datetime import date, datetime, time
-from typing import Annotated, Final
+from datetime import date, datetime
+from typing import Annotated
 
 from fastapi import Form
 from starlette.responses import Response
@@ -9,6 +9,7 @@ from starlette.responses import Response
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.deposits import BadDueDate, DepositService
 from commerce_agent.domain.entities.orders.settlement import REST_TERM
+from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import OrderId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
@@ -19,8 +20,6 @@ from gateway.interface.i18n.translations import _
 from shared.kernel.clock import utc_now
 
 router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)
-
-DUE_TIME: Final = time(12)
 
 
 class CollectLaterForm(FormModel):

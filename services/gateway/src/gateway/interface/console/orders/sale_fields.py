@@ -8,11 +8,11 @@ from pydantic import Field, NaiveDatetime
 
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
 from commerce_agent.application.services.orders.staff_orders import NewOrder
+from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, BadDeal, DealTerms
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
-from gateway.interface.console.orders.deposits import DUE_TIME
 from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
