@@ -282,6 +282,12 @@ async def test_a_yes_after_her_line_is_proposed_without_a_model(after_recap):
     assert (renewed.content, len(renewed.quoted_ids)) == (first.content, 3)
     assert await chat.env.count("orders", "status <> 'draft'") == 0
 
+    async with chat.uow() as uow:
+        (await uow.proposals.get(renewed.id)).close(ProposalStatus.DISMISSED, at=await uow.now())
+        await uow.commit()
+    answered = await chat.env.answered()
+    assert (answered["YA"], answered["norek nya mana"]) == ("nothing_to_answer", None)
+
 
 @pytest.mark.parametrize("is_cancelled", [True, False])
 async def test_a_yes_is_outdated_once_its_basket_changes(after_recap, is_cancelled):

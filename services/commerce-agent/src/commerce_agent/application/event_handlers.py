@@ -14,7 +14,10 @@ from commerce_agent.application.services import expenses
 from commerce_agent.application.services.conversations.ai_modes import follow_shop_settings
 from commerce_agent.application.services.conversations.order_follow_up import update_chat_states
 from commerce_agent.application.services.conversations.participants import release_assignments
-from commerce_agent.application.services.conversations.recorded_proposals import check_new_proposals
+from commerce_agent.application.services.conversations.recorded_proposals import (
+    check_new_proposals,
+    settle_yes,
+)
 from commerce_agent.application.services.customers.customer_service import recount_orders
 from commerce_agent.application.services.follow_ups import planning
 from commerce_agent.application.services.orders.correction_requests import end_request
@@ -49,7 +52,7 @@ from commerce_agent.domain.events.payment_events import (
     PaymentRefundReversed,
     PaymentReversed,
 )
-from commerce_agent.domain.events.proposal_events import ProposalCreated
+from commerce_agent.domain.events.proposal_events import ProposalClosed, ProposalCreated
 from commerce_agent.domain.events.tenant_events import MemberChanged, TenantUpdated
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Task
@@ -136,6 +139,9 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     "conversation states": Batch({
         OrderConfirmed | OrderPaid | OrderShipped | OrderDelivered | OrderCancelled | OrderExpired
         | OrderReopened | OrderCorrected | OrderPartPaid: update_chat_states,
+    }),
+    "agreed recaps": ForEach({
+        ProposalClosed: settle_yes,
     }),
     "proposals": Batch({
         ProposalCreated: check_new_proposals,

@@ -7,6 +7,8 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
+from commerce_agent.application.ports.conversations.message_store import MessageResolution
+from commerce_agent.application.services.conversations.waiting import settle_waiting
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
@@ -21,7 +23,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     Proposal,
     ProposalStatus,
 )
-from commerce_agent.domain.events.proposal_events import ProposalCreated
+from commerce_agent.domain.events.proposal_events import ProposalClosed, ProposalCreated
 from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
 from shared.kernel.money import Money
 
@@ -68,6 +70,19 @@ async def check_new_proposals(uow: UnitOfWork, events: Sequence[ProposalCreated]
     """Close what was recorded while the chat was being read."""
     for conversation_id in {event.conversation_id for event in events}:
         await close_recorded(uow, await uow.conversations.get(conversation_id))
+
+
+async def settle_yes(uow: UnitOfWork, event: ProposalClosed) -> None:
+    """End the wait of a yes to a recap once staff have decided, or the AI would answer it later."""
+    proposal = await uow.proposals.get(event.proposal_id)
+    content = proposal.content
+    if not isinstance(content, ProposedOrder) or content.recap is None:
+        return
+    if proposal.status is not ProposalStatus.WITHDRAWN:
+        conversation = await uow.conversations.get(event.conversation_id)
+        resolution = MessageResolution.NOTHING_TO_ANSWER
+        await uow.messages.settle(conversation.id, resolution, until=content.agreed_at)
+        await settle_waiting(uow, conversation)
 
 
 def in_recording_order(proposals: Iterable[Proposal]) -> list[Proposal]:

@@ -14,6 +14,7 @@ from commerce_agent.application.ports.inbound import (
     ReceivedEvent,
 )
 from commerce_agent.application.services.conversations.readings import schedule_reading
+from commerce_agent.application.services.conversations.waiting import settle_waiting
 from commerce_agent.application.services.inbound.customer_edits import CustomerEdit
 from commerce_agent.application.services.inbound.out_of_order_events import (
     reaction_from_json,
@@ -23,7 +24,6 @@ from commerce_agent.application.services.inbound.phone_replies import answer_by_
 from commerce_agent.application.services.inbound.reactions import store_reaction
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.send_statuses import apply_receipt
-from commerce_agent.application.services.inbound.stop_requests import settle_waiting
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation

@@ -4,8 +4,8 @@ from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.application.ports.conversations.message_store import NewMessage
+from commerce_agent.application.services.conversations.waiting import settle_waiting
 from commerce_agent.application.services.inbound.customer_messages import schedule_turn
-from commerce_agent.application.services.inbound.stop_requests import settle_waiting
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered

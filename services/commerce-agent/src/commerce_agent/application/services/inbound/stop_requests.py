@@ -11,7 +11,7 @@ from commerce_agent.application.ports.conversations.message_store import (
     PendingVoiceNote,
 )
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
-from commerce_agent.application.ports.turns.store import TurnOutcome
+from commerce_agent.application.services.conversations.waiting import settle_waiting
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
@@ -105,14 +105,6 @@ async def apply_edited_stop_request(
     if request.is_whole_message:
         await uow.messages.dismiss(message_id)
         await settle_waiting(uow, conversation)
-
-
-async def settle_waiting(uow: UnitOfWork, conversation: Conversation) -> None:
-    """Update a conversation after a message stopped waiting, and end a turn that has none left."""
-    oldest = await uow.messages.first_waiting_since(conversation.id)
-    conversation.settle(oldest_waiting=oldest)
-    if oldest is None:
-        await uow.turns.end_open(conversation.id, TurnOutcome.NOTHING_LEFT)
 
 
 def _confirmation_id(message_id: MessageId) -> ReplyId:

@@ -16,7 +16,7 @@ from commerce_agent.application.ports.readings import ChatReader, ChatToRead, Re
 from commerce_agent.application.ports.turns.sent_questions import PendingRecap
 from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, AgentUnavailable
 from commerce_agent.application.queries.order_queries import OrderQueries
-from commerce_agent.application.services.inbound.stop_requests import settle_waiting
+from commerce_agent.application.services.conversations.waiting import settle_waiting
 from commerce_agent.application.services.model_health.outage import open_model_ticket, record_outage
 from commerce_agent.application.services.proposals.recaps import (
     has_newer_recap,
