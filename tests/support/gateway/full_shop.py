@@ -108,6 +108,7 @@ BODIES: dict[str, Any] = {
     "/shipments/prepare": {"all_ready": True},
     "/shipments/ship": {"all_ready": True},
     "/shipments/tracking": {"rows": [{"number": "X", "tracking": "X"}]},
+    "/silence": {"is_silent": True},
     "/tracking": {"tracking": "X"},
     "/orders/place": {
         "customer_id": str(new_id()),
@@ -508,6 +509,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "refund_id": str(new_id()),
         "shipment_id": ids["shipment"],
         "ticket_id": ids["ticket"],
+        "proposal_id": ids["proposal"],
         "return_id": ids["return"],
         "photo_id": ids["send"],
         "price_list_id": ids["price_list"],

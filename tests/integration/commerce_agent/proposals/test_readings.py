@@ -14,6 +14,7 @@ from commerce_agent.application.services.proposals.reviews import ProposalReview
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from commerce_agent.infrastructure.llm.draft_check import DraftCheck
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from tests.support.commerce.agent import ask
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
 from tests.support.commerce.agent import provider as provider
@@ -126,7 +127,8 @@ async def test_a_price_needs_a_message_of_staff(chat, texts, is_proposed):
     call = proposes(orders=[{"messages": [1, 2], "items": [ITEM | {"price": 15000}]}])
     await chat.read(asks(SEARCH), call, call)
 
-    assert bool(await chat.proposals()) is is_proposed
+    warnings = [each.content.has_unclear_amount for each in await chat.proposals()]
+    assert warnings == ["15rb" in texts[0]] * is_proposed
 
 
 async def test_an_order_without_its_refused_amount_says_so(chat):
@@ -137,7 +139,7 @@ async def test_an_order_without_its_refused_amount_says_so(chat):
     )
 
     [proposal] = await chat.proposals()
-    assert proposal.content.may_lack_amount
+    assert proposal.content.has_unclear_amount
 
 
 async def test_a_customers_word_proves_no_payment(chat):
@@ -382,3 +384,15 @@ async def test_an_outage_of_the_reply_check_drops_only_the_reply(chat, monkeypat
 
     assert await chat.read(asks(SEARCH), proposes(orders=[ORDER], reply="Segera, Kak.")) == "done"
     assert [each.content.kind for each in await chat.proposals()] == ["order"]
+
+
+async def test_staff_hear_once_of_a_recorded_order_that_was_called_off(after_recap):
+    chat = after_recap
+    await ask(chat.env, "ya")
+    number = await chat.env.db.fetchval("SELECT number FROM orders")
+    for text in ("> ok saya batalkan", "> maaf ya"):
+        await chat.says(text)
+        await chat.read(proposes(withdraw=[number]))
+
+    assert await chat.env.count("tickets", f"subject ~ '{number}' AND customer_id IS NULL") == 1
+    assert await chat.env.count("orders", "status = 'confirmed'") == 1

@@ -63,7 +63,7 @@ async def test_a_feature_joins_the_menu_once_it_is_used(http, gateway_db, shop, 
         return set(re.findall(r'class="nav-link [^"]*" href="/console/(\w+)"', html))
 
     optional = {"tickets", "returns", "vouchers", "broadcasts"}
-    assert {page.name for page in MENU} - await menu() == optional
+    assert {page.name for page in MENU} - await menu() == optional | {"proposals"}
     assert "tickets" in await menu("/console/tickets")
     settings = entries(await text_of(http, "/console/settings", owner))
     assert {f"/console/{name}" for name in optional} <= set(settings)

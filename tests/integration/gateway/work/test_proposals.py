@@ -429,3 +429,20 @@ async def test_the_page_links_a_chat_that_could_not_be_read(sale):
         sale.work.shop.id,
     )
     assert "The AI could not read these chats" in await sale.page()
+
+
+async def test_she_can_say_that_the_goods_are_gone(sale):
+    order = await sale.order()
+    payment = await sale.payment(order)
+    assert await sale.tap(order, is_handed_over=True) == "done"
+    assert await sale.tap(payment) == "done"
+    assert await sale.stored("orders", "status") == ["delivered"]
+
+
+async def test_an_edit_is_refused_while_the_chat_goes_on(sale):
+    payment = await sale.payment((await sale.by_hand())["id"])
+    await sale.work.db.execute(
+        "UPDATE conversations SET reading_due_at = now() + interval '3 min' WHERE id = $1",
+        sale.chat.id,
+    )
+    assert await sale.tap(payment, "payment", method="cash", amount=200_000) == "proposal_outdated"

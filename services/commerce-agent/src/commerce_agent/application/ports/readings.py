@@ -56,6 +56,8 @@ class Reading:
     proposals: Sequence[Proposal] = ()
     withdrawn: Mapping[UUID, ProposalId | None] = field(default_factory=dict)
     """The proposals that no longer hold, each with the one that takes its place."""
+    cancelled: Sequence[Order] = ()
+    """The recorded orders that the chat has called off. Only staff cancel them."""
     needs_no_reply: bool = False
 
 
@@ -77,8 +79,4 @@ class TranscriptStore(Protocol):
         self, conversation_id: ConversationId, *, since: datetime, limit: int
     ) -> Sequence[TranscriptLine]:
         """Return a chat's latest messages, oldest first."""
-        ...
-
-    async def ids_to_read(self) -> Sequence[ConversationId]:
-        """List the chats that have messages which the agent has not read."""
         ...

@@ -23,6 +23,10 @@ class ProposalRepository(Protocol):
         """Return the chat to lock before a proposal is loaded. Raises `ProposalNotFound`."""
         ...
 
+    async def chats_to_read(self) -> Sequence[ConversationId]:
+        """List the chats that have messages which the agent has not read."""
+        ...
+
     async def of_conversation(
         self, conversation_id: ConversationId, *, closed_since: datetime | None = None
     ) -> Sequence[Proposal]:

@@ -237,6 +237,10 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "Chats that meet this error are handed over to staff. Check the model and its key on"
         " the AI assistant page, then return those chats to the AI.",
     ),
+    "order_called_off": (
+        "Order %(number)s seems to be called off",
+        "The AI read that in its chat. If it is right, cancel the order, which frees its stock.",
+    ),
     "reading_failed": (
         "The AI could not read a chat: check the model %(model)s",
         "A sale may be missing. Open To record, and have the chat read again or check it yourself.",

@@ -214,7 +214,7 @@ class SqlUnitOfWork:
     shipments: LazyStore[ShipmentRepository] = tenant_store(SqlShipmentRepository)
     broadcasts: LazyStore[BroadcastRepository] = tenant_store(SqlBroadcastRepository)
     returns: LazyStore[ReturnRepository] = tenant_store(SqlReturnRepository)
-    proposals: LazyStore[ProposalRepository] = tenant_store(SqlProposalRepository)
+    proposals: LazyStore[ProposalRepository] = viewer_store(SqlProposalRepository)
     expenses: LazyStore[ExpenseRepository] = tenant_store(SqlExpenseRepository)
     money_accounts: LazyStore[MoneyAccountRepository] = tenant_store(SqlMoneyAccountRepository)
     bank_lines: LazyStore[BankLineStore] = tenant_store(SqlBankLineStore)

@@ -24,6 +24,7 @@ from commerce_agent.application.services.proposals.recaps import (
     propose_recap,
     with_later_messages,
 )
+from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.services.turns.context import (
     MAX_HISTORY_MESSAGES,
     build_turn,
@@ -32,14 +33,17 @@ from commerce_agent.application.services.turns.context import (
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.model_health import FAULTS_BY_CODE
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.services.ai_modes import may_model_read
 from commerce_agent.domain.services.proposals.evidence import has_changed_quote
 from commerce_agent.domain.services.proposals.transcript import TranscriptLine
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import OrderId, TurnId
+from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.kernel.ids import ConversationId, new_id
 from shared.messaging.port import Claim, Postpone
 
@@ -261,9 +265,18 @@ async def _renew(
             proposal.close(ProposalStatus.WITHDRAWN, at=chat.turn.now)
     conversation.finish_reading()
 
+    for order in reading.cancelled if reading else ():
+        await _report_cancellation(uow, order)
     if reading is not None and reading.needs_no_reply and conversation.owner is not Owner.AI:
         await uow.messages.settle(conversation.id, MessageResolution.NOTHING_TO_ANSWER)
         await settle_waiting(uow, conversation)
+
+
+async def _report_cancellation(uow: UnitOfWork, order: Order) -> None:
+    """Open one ticket for the order. It is not linked, or its end would be told to the customer."""
+    text = SystemText("order_called_off", {"number": str(order.number)})
+    draft = TicketDraft.of_system(text, source_key=f"called off {order.id}")
+    await open_ticket(uow, draft, opened_by=PLATFORM)
 
 
 def _after(reading: Reading, chat: ChatToRead) -> Iterator[Proposal]:

@@ -29,7 +29,7 @@ class ReadingRequests:
     ) -> None:
         """Have one chat or all chats read, if they have new messages."""
         async with self.uow(tenant_id) as uow:
-            for due_id in await uow.transcripts.ids_to_read():
+            for due_id in await uow.proposals.chats_to_read():
                 if conversation_id in (None, due_id):
                     await uow.tx.enqueue(reading_task(due_id))
             await uow.commit()

@@ -3,7 +3,7 @@
 import random
 from collections.abc import Callable, Collection, Mapping
 from contextlib import AbstractAsyncContextManager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Unpack
 from uuid import UUID
 
@@ -57,6 +57,8 @@ class Acceptance:
     """For a payment whose chat does not name one."""
     paid_into: str | None = None
     notify: bool = False
+    is_handed_over: bool = False
+    """The customer has the goods, although the chat does not say so."""
     as_stated: bool = False
     """Record the lower total that the chat names."""
 
@@ -102,6 +104,9 @@ class ProposalService:
         if acceptance.as_stated and review.as_stated:
             review = review.as_stated
         content = review.proposal.content
+        if acceptance.is_handed_over and isinstance(content, ProposedOrder):
+            content = replace(content, is_handed_over=True)
+            review = replace(review, proposal=replace(review.proposal, content=content))
         named = content.method if isinstance(content, ProposedPayment) else None
         method = named or acceptance.method
         acceptance.authorize(review, method)
@@ -160,7 +165,7 @@ class ProposalService:
     ) -> None:
         """Book a payment as staff have edited it. Raises as `review` and `book_receipts` do."""
         async with self.uow(tenant_id) as uow:
-            proposal, _ = await _lock(uow, proposal_id)
+            proposal = await _lock_editable(uow, proposal_id)
             proposal.require_open()
             wanted = [(await uow.orders.get(key), claim) for key, claim in claims.items()]
             [receipt] = await book_receipts(uow, wanted, method, amount, actor, options, self.rng)
@@ -178,7 +183,7 @@ class ProposalService:
         Raises `ProposalNotFound`, `ProposalOutdated`, `ProposalDecided`.
         """
         async with self.uow(tenant_id) as uow:
-            proposal, _ = await _lock(uow, proposal_id)
+            proposal = await _lock_editable(uow, proposal_id)
             if proposal.status is not ProposalStatus.EDITED:
                 proposal.close(ProposalStatus.EDITED, at=await uow.now(), actor=actor)
             await uow.commit()
@@ -278,6 +283,15 @@ async def _lock_current(uow: UnitOfWork, proposal_id: ProposalId) -> tuple[Propo
     if conversation.reading_due_at is not None:
         raise ProposalOutdated
     return proposal, conversation
+
+
+async def _lock_editable(uow: UnitOfWork, proposal_id: ProposalId) -> Proposal:
+    """Refuse an edit while the chat goes on. If its reading is held up, an edit is the only way."""
+    proposal, conversation = await _lock(uow, proposal_id)
+    due_at = conversation.reading_due_at
+    if proposal.is_open and due_at is not None and due_at > await uow.now():
+        raise ProposalOutdated
+    return proposal
 
 
 async def _lock(uow: UnitOfWork, proposal_id: ProposalId) -> tuple[Proposal, Conversation]:

@@ -48,8 +48,8 @@ class ProposedOrder:
     """The shipping fee, and a discount on top of the lines' agreed prices."""
     stated_total: Money | None = None
     """The total that the shop named. It sets no price."""
-    may_lack_amount: bool = False
-    """True if the model had read an amount that code could not find in the chat."""
+    has_unclear_amount: bool = False
+    """True if an amount was refused, or only the customer has written it."""
     voucher_code: str | None = None
     payment_method: PaymentMethod | None = None
     deposit: Money | None = None

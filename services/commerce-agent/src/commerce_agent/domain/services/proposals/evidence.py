@@ -53,6 +53,12 @@ def require_evidence(
             )
 
 
+def has_customers_amount(order: ProposedOrder, transcript: Sequence[TranscriptLine]) -> bool:
+    """Check for an amount that the shop never wrote. Only the model says that staff accepted it."""
+    written = _numbers([line for line in transcript if line.by != "customer"])
+    return any(written.isdisjoint(readings) for _, readings in _amounts(order))
+
+
 def require_new(
     content: ProposedOrder | ProposedPayment,
     quoted: Sequence[TranscriptLine],

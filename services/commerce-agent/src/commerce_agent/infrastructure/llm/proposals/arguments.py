@@ -58,6 +58,6 @@ class PaymentArguments(ToolArguments):
 class ProposeArguments(ToolArguments):
     orders: Annotated[list[OrderArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
     payments: Annotated[list[PaymentArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
-    withdraw: Annotated[list[str], Field(description="Open proposals that no longer hold")] = []
+    withdraw: Annotated[list[str], Field(description="Ids in <books> that no longer hold")] = []
     reply: Annotated[str, Field(max_length=limits.AGENT_REPLY)] = ""
     needs_no_reply: bool = False

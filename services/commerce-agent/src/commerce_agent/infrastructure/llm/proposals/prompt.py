@@ -47,12 +47,13 @@ goods_total too. Never make up an amount to fit their total.
 Messages marked "earlier" explain later ones, but what was over in them stays out.
 6. Repeat nothing that <books> has, even if dismissed. If an open or unpaid order has changed, \
 or the goods of an open one were handed over, give all of it again with replaces. Withdraw an open \
-proposal that the chat has ended.
+proposal or a recorded order that the chat has called off.
 7. If no products are listed below, search for all in one call. Give toppings and the like as \
 options, without a search. Give an item by `name` only if the shop does not list it.
 8. Leave out what the chat does not say. Count "tomorrow" from the day of its message.
 9. A reply is a short message that staff could send as their own. State only what this text, \
-<shop_data>, staff or a tool says. Promise nothing, and confirm no order or payment."""
+<shop_data>, staff or a tool says. Name the product with its price. Promise nothing, \
+and confirm no order or payment."""
 _PRODUCTS_HEADING: Final = (
     "All products; * has options or terms. As `product`, give a name with its variant:"
 )

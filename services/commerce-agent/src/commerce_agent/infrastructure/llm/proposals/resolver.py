@@ -29,12 +29,14 @@ from commerce_agent.domain.services.orders.changes import require_changeable
 from commerce_agent.domain.services.proposals.evidence import (
     Unfounded,
     UnwrittenAmount,
+    has_customers_amount,
     require_evidence,
     require_new,
 )
 from commerce_agent.domain.services.proposals.transcript import TranscriptLine
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
+from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from commerce_agent.infrastructure.llm.proposals.arguments import (
     ItemArguments,
@@ -48,7 +50,7 @@ from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.money import Money
 
 _END_OF_DAY: Final = time(23, 59)
-_UNNAMED_ADDRESS: Final = {"id": "Tidak disebut di chat", "en": "Not named in the chat"}
+_UNNAMED_ADDRESS: Final = {"id": "Alamat tidak disebut di chat", "en": "No address in the chat"}
 
 
 @dataclass(slots=True)
@@ -65,11 +67,14 @@ class Resolver:
     _withdrawn: dict[UUID, ProposalId | None] = field(default_factory=dict)
 
     async def resolve(self, arguments: ProposeArguments) -> Reading:
+        cancelled = []
         for name in arguments.withdraw:
             with self._noting("withdraw"):
                 entry = self._entry(name)
                 if isinstance(entry, Proposal):
                     self._withdrawn[entry.id] = None
+                elif entry.status not in ENDED_UNPAID_STATUSES:
+                    cancelled.append(entry)
         for number, order in enumerate(arguments.orders, 1):
             with self._noting(f"order {number}"):
                 self._new[f"new{number}"] = await self._order(order)
@@ -77,7 +82,11 @@ class Resolver:
         for number, payment in enumerate(arguments.payments, 1):
             with self._noting(f"payment {number}"):
                 payments.append(self._payment(payment))
-        return Reading(proposals=[*self._new.values(), *payments], withdrawn=self._withdrawn)
+        return Reading(
+            proposals=[*self._new.values(), *payments],
+            withdrawn=self._withdrawn,
+            cancelled=cancelled,
+        )
 
     @contextmanager
     def _noting(self, name: str) -> Iterator[None]:
@@ -102,7 +111,6 @@ class Resolver:
             agreed_at=quoted[-1].at,
             deal=deal_terms(context, given.discount, given.percent, given.goods_total, fee),
             stated_total=to_money(context, given.total or None),
-            may_lack_amount=self.has_refused_amount,
             voucher_code=given.voucher,
             payment_method=PaymentMethod.COD
             if is_shipped and method is PaymentMethod.CASH
@@ -113,6 +121,8 @@ class Resolver:
             is_handed_over=given.handed_over,
             note=given.note,
         )
+        if self.has_refused_amount or has_customers_amount(content, self.chat.transcript):
+            content = replace(content, has_unclear_amount=True)
         basket = self.chat.basket
         if basket and {e.variant_id for e in basket.lines} & {e.variant_id for e in content.lines}:
             content = replace(content, basket_id=basket.id, replaces=basket.replaces)

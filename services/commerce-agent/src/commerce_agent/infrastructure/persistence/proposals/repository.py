@@ -25,12 +25,14 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
+from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.orders.repository import (
     read_orders,
     select_replacement,
 )
 from commerce_agent.infrastructure.persistence.orders.tables import order_lines, orders
 from commerce_agent.infrastructure.persistence.proposals.tables import proposals
+from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.mapping import from_row, to_row
 
@@ -44,15 +46,29 @@ _RECORDED: Final = (
 class SqlProposalRepository(OneRowRepository[Proposal]):
     """SQL implementation of `ProposalRepository`."""
 
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+    def __init__(
+        self, connection: AsyncConnection, tenant_id: TenantId, visibility: VisibilityFilter
+    ) -> None:
         super().__init__(connection, tenant_id, _MAPPING)
+        self._visibility = visibility
 
     async def conversation_of(self, wanted: ProposalId) -> ConversationId:
         query = select(proposals.c.conversation_id).filter_by(tenant_id=self._tenant_id, id=wanted)
-        found = await self._connection.scalar(query)
+        found = await self._connection.scalar(query.where(self._visibility.allows(proposals)))
         if found is None:
             raise ProposalNotFound
         return ConversationId(found)
+
+    async def chats_to_read(self) -> Sequence[ConversationId]:
+        query = (
+            select(conversations.c.id)
+            .filter_by(tenant_id=self._tenant_id)
+            .where(
+                conversations.c.reading_due_at.is_not(None), self._visibility.allows(conversations)
+            )
+            .order_by(conversations.c.id)
+        )
+        return (await self._connection.scalars(query)).all()
 
     async def of_conversation(
         self, conversation_id: ConversationId, *, closed_since: datetime | None = None

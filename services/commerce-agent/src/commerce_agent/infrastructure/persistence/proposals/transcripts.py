@@ -16,7 +16,7 @@ from commerce_agent.domain.services.proposals.transcript import TranscriptLine
 from commerce_agent.domain.services.text.message_text import FILE_TYPES, as_typed, quote_line
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from commerce_agent.infrastructure.persistence.tables import conversations, messages
+from commerce_agent.infrastructure.persistence.tables import messages
 from commerce_agent.infrastructure.persistence.turns.questions import MESSAGE_ORDER_SQL
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import ConversationId
@@ -52,15 +52,6 @@ class SqlTranscriptStore(TenantStore):
         lines = [_message_line(row, texts.get(row["reply_to"] or "")) for row in reversed(received)]
         lines += map(_send_line, reversed(sent))
         return sorted(lines, key=lambda line: line.at)[-limit:]
-
-    async def ids_to_read(self) -> Sequence[ConversationId]:
-        query = (
-            select(conversations.c.id)
-            .filter_by(tenant_id=self._tenant_id)
-            .where(conversations.c.reading_due_at.is_not(None))
-            .order_by(conversations.c.id)
-        )
-        return (await self._connection.scalars(query)).all()
 
 
 def _text(row: RowMapping) -> str:

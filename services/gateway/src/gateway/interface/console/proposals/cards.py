@@ -47,7 +47,9 @@ class ProposalCard:
     def obstacle(self) -> str:
         error = self.review.obstacle
         if isinstance(error, OutOfStock):
-            return _("Not enough stock of %(sku)s: %(available)s left.", **error.data)
+            lines = self.review.order.lines if self.review.order else ()
+            names = {"sku": line.name for line in lines if line.sku == error.data["sku"]}
+            return _("Not enough stock of %(sku)s: %(available)s left.", **error.data | names)
         return error_message(error) if error else ""
 
     @property

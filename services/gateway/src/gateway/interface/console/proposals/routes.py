@@ -55,6 +55,7 @@ _CHATS_PER_PAGE: Final = 10
 
 class AcceptForm(FormModel):
     total: int | None = None
+    is_handed_over: bool = False
     stated_total: int | None = None
     distinct_from: list[UUID] = []
     method: ManualMethod | None = None
@@ -121,6 +122,7 @@ async def accept_proposal(
         authorize=partial(require_may_accept, view.caller),
         member_id=view.caller.member_id,
         expected_total=form.stated_total or form.total,
+        is_handed_over=form.is_handed_over,
         as_stated=form.stated_total is not None,
         distinct_from=form.distinct_from,
         method=form.method,
