@@ -112,6 +112,8 @@ THEIRS = {
     "watchers": "user_id",
     "after": "ticket_id",
     "batch_id": "batch_id",
+    "same_as": "order_id",
+    "distinct_from": "order_id",
     "retry_of": "job_id",
     "from_account_id": "money_account_id",
     "to_account_id": "money_account_id",

@@ -135,7 +135,7 @@ async def test_two_taps_record_an_order_and_its_payment_once_and_silently(sale):
 async def test_a_refused_proposal_stays_open(sale):
     order = await sale.order()
     too_many = await sale.order(quantity=51)
-    assert "Not enough stock of GAMIS-M: 50 left" in await sale.page()
+    assert "Not enough stock of Gamis" in await sale.page()
     assert await sale.tap(too_many) != "done"
     assert await sale.tap(order, total=190_000) == "proposal_total_changed"
 

@@ -43,6 +43,7 @@ from commerce_agent.domain.services.proposals.transcript import TranscriptLine
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import OrderId, TurnId
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.kernel.ids import ConversationId, new_id
 from shared.messaging.port import Claim, Postpone
@@ -275,7 +276,9 @@ async def _renew(
 async def _report_cancellation(uow: UnitOfWork, order: Order) -> None:
     """Open one ticket for the order. It is not linked, or its end would be told to the customer."""
     text = SystemText("order_called_off", {"number": str(order.number)})
-    draft = TicketDraft.of_system(text, source_key=f"called off {order.id}")
+    draft = TicketDraft.of_system(
+        text, priority=TicketPriority.MEDIUM, source_key=f"called off {order.id}"
+    )
     await open_ticket(uow, draft, opened_by=PLATFORM)
 
 

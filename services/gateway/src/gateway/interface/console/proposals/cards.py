@@ -48,8 +48,11 @@ class ProposalCard:
         error = self.review.obstacle
         if isinstance(error, OutOfStock):
             lines = self.review.order.lines if self.review.order else ()
-            names = {"sku": line.name for line in lines if line.sku == error.data["sku"]}
-            return _("Not enough stock of %(sku)s: %(available)s left.", **error.data | names)
+            sku = error.data["sku"]
+            name = next((line.name for line in lines if line.sku == sku), sku)
+            return _(
+                "Not enough stock of %(sku)s: %(available)s left.", **error.data | {"sku": name}
+            )
         return error_message(error) if error else ""
 
     @property
