@@ -120,7 +120,7 @@ class Channel(Aggregate):
     """The restarts that followed each other closely, the last of them at ``restarted_at``."""
     restarted_at: datetime | None = None
     first_linked_at: datetime | None = None
-    """When its first phone was linked. ``None`` also if a release before 0.6.0 linked it."""
+    """When its phone was first linked. ``None`` also if a release before 0.6.0 linked it."""
     mode_offer_dismissed: bool = False
     """True if Home no longer asks for a mode."""
     greeting_text: str | None = None
@@ -411,7 +411,7 @@ class Channel(Aggregate):
             self.first_linked_at = at
         if phone is not None:
             if self.phone not in (None, phone):
-                self.problem_until = None  # the restriction was that of the former number
+                self._forget_former_phone(at)
             self.phone = phone
         if state is not self.state:
             self.state = state
@@ -420,6 +420,16 @@ class Channel(Aggregate):
                     tenant_id=self.tenant_id, occurred_at=at, channel_id=self.id, state=state.value
                 )
             )
+
+    def _forget_former_phone(self, at: datetime) -> None:
+        """Start anew for another number, which has its own restriction, texts and contacts."""
+        self.problem_until = None
+        self.greeting_text = None
+        self.away_text = None
+        if self.first_linked_at is not None:
+            self.first_linked_at = at
+        if self.ai_mode is not None and self.capabilities.pairing:
+            self.set_ai_mode(None, awaits_private_contacts=True, at=at)
 
     @property
     def auto_reply_texts(self) -> tuple[str, str] | None:
