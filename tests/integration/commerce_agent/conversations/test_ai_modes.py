@@ -197,3 +197,51 @@ async def test_without_hours_the_ai_assists_and_answer_returns_every_chat(chat_e
     assert await audit(chat_env) == []
     assert await chat_env.bubbles() == []
     assert await waiting(chat_env) == 1
+
+
+async def test_an_away_message_that_overtakes_the_customers_does_not_silence_the_night(chat_env):
+    await close_in_four_hours(chat_env)
+    await writes(chat_env, "Jadi pesan?", is_owner=True)
+    await at_hour(chat_env, 5)
+    now = (await chat_env.db.fetchval("SELECT platform_now()")).timestamp()
+    away = "Terima kasih atas pesan Anda. Kami sedang tutup dan akan segera membalas."
+
+    for webhook in (chat_env.hooks.own(away, at=now), chat_env.hooks.message("jadi", at=now)):
+        await chat_env.deliver(webhook)
+        await chat_env.drain()
+
+    assert await chat_env.bubbles() == ["Jawaban untuk: jadi"]
+    assert await audit(chat_env) == []
+
+
+async def test_her_answer_ends_the_wait_although_it_arrives_hours_late(chat_env):
+    await chat_env.set_mode("assist")
+    await writes(chat_env, "ada nasi box?")
+    answer = chat_env.hooks.own("Ada bu", at=datetime.now(UTC).timestamp() + 60)
+
+    await at_hour(chat_env, 5)
+    await chat_env.deliver(answer)
+    await chat_env.drain()
+
+    assert await waiting(chat_env) == 0
+    assert await audit(chat_env) == []
+
+
+@pytest.mark.parametrize(
+    ("mode", "is_same_phone", "replies"),
+    [("answer", False, 0), ("answer", True, 1), (None, False, 1)],
+)
+async def test_another_phone_waits_for_its_private_contacts(chat_env, mode, is_same_phone, replies):
+    if mode:
+        await chat_env.set_mode(mode)
+    await chat_env.db.execute("UPDATE channels SET phone = '+628111111111', greeting_text = 'Hai'")
+
+    async with chat_env.people.uow(chat_env.tenant) as uow:
+        channel = await uow.channels.get(chat_env.channel)
+        phone = channel.phone if is_same_phone else "+628222222222"
+        channel.observe("working", at=await uow.now(), phone=phone)
+        await uow.commit()
+    await writes(chat_env, "halo")
+
+    assert len(await chat_env.bubbles()) == replies
+    assert channel.greeting_text == ("Hai" if is_same_phone else None)

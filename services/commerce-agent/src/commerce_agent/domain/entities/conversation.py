@@ -305,6 +305,8 @@ class Conversation(Aggregate):
         """
         if self.is_assisted and self.waits_for_mode:
             return
+        if self.waits_for_mode and not whole_shop:
+            self.owner_since = at  # so that the pause ends if the text proves to be automatic
         if self.owner_reason in (SHOP_PAUSE, MODEL_OUTAGE, ASSISTED) and not whole_shop:
             self.owner_reason = _TYPED_ON_PHONE
         if self.owner_reason != MODEL_OUTAGE:

@@ -176,7 +176,7 @@ class OutgoingMessageIngestor:
             conversation.record_staff_message(min(sent_at + timedelta(seconds=1), now))
         if ANSWERS_AI in marks:
             await pass_answer_to_ai(uow, conversation, now=now)
-        elif is_typed and not recovered:
+        elif is_typed and (conversation.is_assisted or not recovered):
             await take_over_by_phone(uow, conversation, message_id, sent_at=sent_at, now=now)
         if is_typed:
             await schedule_reading(uow, conversation, at=now, by_staff=True)
