@@ -1,11 +1,14 @@
 """A contact's own mode, over REST and in the console."""
 
+import asyncio
+
 import pytest
 
 from shared.kernel.ids import new_id
 from tests.support import rows
 from tests.support.gateway.app import a_key, is_problem
 from tests.support.gateway.console import console_member, text_of
+from tests.support.locks import until_blocked
 
 
 @pytest.fixture
@@ -106,3 +109,15 @@ async def test_the_owner_makes_a_chat_private_and_undoes_it(http, gateway_db, sh
     erased = await http.post(url, data={"ai_mode": "private", "erase": "true"}, headers=owner)
     assert "Adik Wati" in await text_of(http, erased.headers["hx-redirect"], owner)
     assert (await http.get(f"/console/inbox/{chat.id}/chat", headers=owner)).status_code == 404
+
+
+async def test_a_new_mode_does_not_deadlock_with_a_turn(api, chat, gateway_db):
+    async with gateway_db.admin() as turn, turn.transaction():
+        await turn.execute("SELECT FROM conversations WHERE id = $1 FOR UPDATE", chat.id)
+        change = asyncio.create_task(api("PATCH", f"/{chat.customer_id}", ai_mode="assist"))
+        await until_blocked(gateway_db, change)
+        await turn.execute(
+            "SELECT FROM customers WHERE id = $1 FOR UPDATE NOWAIT", chat.customer_id
+        )
+
+    assert (await change).json()["ai_mode"] == "assist"

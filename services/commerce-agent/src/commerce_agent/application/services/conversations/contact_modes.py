@@ -61,6 +61,8 @@ class ContactModeService:
             if mode is AiMode.PRIVATE:
                 contact = await _make_private(uow, contact, erase=erase, actor=actor)
             else:
+                # Chats before the customer, as in a turn: the caller may hold one transaction.
+                await uow.conversations.of_customers([contact.id])
                 contact.set_ai_mode(mode, at=await uow.now())
             await uow.commit()
         await self.modes.follow_contact(tenant_id, contact.id)
