@@ -1,15 +1,10 @@
 """Audit rules for tickets, SLA timers, conversation owners and labels."""
 
-from ai_platform.audit.rules import Rule
+from ai_platform.audit.rules import OWNER_EVENTS, Rule
 from commerce_agent.domain.value_objects.ticket_status import TRANSITIONS
 
 _GRAPH = ", ".join(
     f"('{start}', '{end}')" for start, ends in TRANSITIONS.items() for end in sorted(ends)
-)
-_OWNERS = (
-    "('conversation.taken_over', 'conversation.paused', 'conversation.returned',"
-    " 'conversation.assisted',"
-    " 'conversation.handed_over')"
 )
 # A merged conversation inherits rows whose events and epochs belong to the other conversation.
 _MERGED = """
@@ -123,7 +118,7 @@ RULES = (
                        CASE name WHEN 'conversation.returned' THEN 'ai'
                                  WHEN 'conversation.assisted' THEN 'paused'
                                  WHEN 'conversation.paused' THEN 'paused' ELSE 'person' END AS owner
-                FROM domain_events WHERE tenant_id = ANY(:tenants) AND name IN {_OWNERS}
+                FROM domain_events WHERE tenant_id = ANY(:tenants) AND name IN {OWNER_EVENTS}
                 ORDER BY tenant_id, body->>'conversation_id', (body->>'owner_epoch')::bigint DESC
             ), merged AS ({_MERGED})
             SELECT c.tenant_id, ARRAY['conversation:' || c.id] AS ids,

@@ -1,6 +1,6 @@
 """Audit rules for the inbox, the queue and domain events: no duplicates, nothing stuck."""
 
-from ai_platform.audit.rules import Rule
+from ai_platform.audit.rules import OWNER_EVENTS, Rule
 
 RULES = (
     Rule(
@@ -61,7 +61,7 @@ RULES = (
         name="domain-event-twice",
         promise="A received message, committed reply, finished send or owner change emits one"
         " event. A resent message finishes again.",
-        query="""
+        query=f"""
             WITH told AS (
                 SELECT id, tenant_id, name, CASE
                     WHEN name = 'conversation.message_received'
@@ -70,9 +70,7 @@ RULES = (
                         THEN body->>'reply_id'
                     WHEN name IN ('send.sent', 'send.failed', 'send.cancelled')
                         THEN body->>'send_id'
-                    WHEN name IN ('conversation.taken_over', 'conversation.paused',
-                                  'conversation.assisted',
-                                  'conversation.returned', 'conversation.handed_over')
+                    WHEN name IN {OWNER_EVENTS}
                         THEN (body->>'conversation_id') || ' ' || (body->>'owner_epoch')
                     END AS identity
                 FROM domain_events WHERE tenant_id = ANY(:tenants)
@@ -82,13 +80,11 @@ RULES = (
             FROM told WHERE identity IS NOT NULL
             GROUP BY tenant_id, identity,
                      CASE WHEN name IN ('send.sent', 'send.failed', 'send.cancelled') THEN 'ended'
-                          WHEN name IN ('conversation.taken_over', 'conversation.paused',
-                                        'conversation.assisted',
-                                        'conversation.returned', 'conversation.handed_over')
+                          WHEN name IN {OWNER_EVENTS}
                           THEN 'owner' ELSE name END
             HAVING count(*) > 1 AND count(*) > 1 + coalesce((
                 SELECT cardinality(s.failed_ids) FROM sends s
                 WHERE s.tenant_id = told.tenant_id AND s.id::text = told.identity), 0)
-            """,
+            """,  # noqa: S608 - constants
     ),
 )

@@ -7,6 +7,12 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
+OWNER_EVENTS = (
+    "('conversation.taken_over', 'conversation.paused', 'conversation.assisted',"
+    " 'conversation.handed_over', 'conversation.returned')"
+)
+"""The events that change a conversation's owner, as an SQL list."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Violation:

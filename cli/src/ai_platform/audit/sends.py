@@ -1,6 +1,6 @@
 """Audit rules for outgoing messages: in order, one at a time, and only while allowed."""
 
-from ai_platform.audit.rules import Rule
+from ai_platform.audit.rules import OWNER_EVENTS, Rule
 
 RULES = (
     Rule(
@@ -60,14 +60,12 @@ RULES = (
     Rule(
         name="send-after-owner-change",
         promise="No AI message is claimed after the conversation's owner changed.",
-        query="""
+        query=f"""
             SELECT s.tenant_id, ARRAY['send:' || s.id, 'event:' || d.id] AS ids,
                    'claimed after ' || d.name AS detail
             FROM sends s
             JOIN domain_events d ON d.tenant_id = s.tenant_id
-                 AND d.name IN ('conversation.taken_over', 'conversation.paused',
-                                'conversation.assisted',
-                                'conversation.handed_over', 'conversation.returned')
+                 AND d.name IN {OWNER_EVENTS}
                  AND d.body->>'conversation_id' = s.conversation_id::text
                  AND (d.body->>'owner_epoch')::bigint > s.owner_epoch
                  AND d.occurred_at < s.claimed_at
@@ -76,7 +74,7 @@ RULES = (
                   SELECT FROM domain_events g WHERE g.tenant_id = s.tenant_id
                   AND g.name = 'conversation.merged' AND g.occurred_at >= s.claimed_at
                   AND g.body->>'conversation_id' = s.conversation_id::text)
-            """,
+            """,  # noqa: S608 - constants
     ),
     Rule(
         name="send-against-mode",

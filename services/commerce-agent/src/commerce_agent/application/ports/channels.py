@@ -200,10 +200,6 @@ class ChannelHistory(Protocol):
         """Return when a customer with one of these addresses was last erased."""
         ...
 
-    async def private_among(self, addresses: Sequence[str]) -> set[str]:
-        """Return those of the addresses that belong to private contacts. It locks nothing."""
-        ...
-
     async def chats_without_earlier(self, channel_id: ChannelId) -> list[ConversationId]:
         """List the chats that have messages, but whose earlier ones were never requested."""
         ...

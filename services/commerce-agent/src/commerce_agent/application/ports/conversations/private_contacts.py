@@ -14,6 +14,10 @@ class PrivateContactStore(Protocol):
         """Check whether any contact is private now."""
         ...
 
+    async def addresses(self) -> set[str]:
+        """Return the addresses of all who are private now. It locks nothing."""
+        ...
+
     async def has_open_order(self, customer_id: CustomerId) -> bool:
         """Check for a placed and unfinished order, or an unchecked payment proof."""
         ...

@@ -9,15 +9,10 @@ from sqlalchemy import func, select, text, update
 
 from commerce_agent.application.ports.channels import GapRepair
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
-from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.customers.erased_addresses import last_erasure
-from commerce_agent.infrastructure.persistence.tables import (
-    conversations,
-    customer_aliases,
-    customers,
-)
+from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.tables import channels
@@ -83,18 +78,6 @@ class SqlChannelHistory(TenantStore):
 
     async def erased_at(self, addresses: Sequence[str]) -> datetime | None:
         return await last_erasure(self._connection, self._tenant_id, addresses)
-
-    async def private_among(self, addresses: Sequence[str]) -> set[str]:
-        query = (
-            select(customer_aliases.c.address)
-            .join(customers)
-            .where(
-                customer_aliases.c.tenant_id == self._tenant_id,
-                customer_aliases.c.address.in_(addresses),
-                customers.c.ai_mode == AiMode.PRIVATE.value,
-            )
-        )
-        return set(await self._connection.scalars(query))
 
     async def chats_without_earlier(self, channel_id: ChannelId) -> list[ConversationId]:
         query = (

@@ -8,10 +8,15 @@ from typing import Final
 from sqlalchemy import select, text
 
 from commerce_agent.application.tasks import MATCH_TASK
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.customers.erasure import HAS_OPEN_ORDER_SQL
-from commerce_agent.infrastructure.persistence.tables import WAS_EVER_PRIVATE_SQL, customers
+from commerce_agent.infrastructure.persistence.tables import (
+    WAS_EVER_PRIVATE_SQL,
+    customer_aliases,
+    customers,
+)
 from shared.kernel.ids import ConversationId
 
 EVER_PRIVATE_IDS_SQL: Final = (
@@ -57,6 +62,17 @@ class SqlPrivateContactStore(TenantStore):
 
     async def exist(self) -> bool:
         return bool(await self._connection.scalar(_EXIST, {"tenant": self._tenant_id}))
+
+    async def addresses(self) -> set[str]:
+        query = (
+            select(customer_aliases.c.address)
+            .join(customers)
+            .where(
+                customers.c.tenant_id == self._tenant_id,
+                customers.c.ai_mode == AiMode.PRIVATE.value,
+            )
+        )
+        return set(await self._connection.scalars(query))
 
     async def has_open_order(self, customer_id: CustomerId) -> bool:
         values = {"tenant": self._tenant_id, "customer": customer_id}

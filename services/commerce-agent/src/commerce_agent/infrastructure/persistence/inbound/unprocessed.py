@@ -9,8 +9,10 @@ from typing import Any, Final
 from sqlalchemy import DateTime, and_, case, func, or_, select, text, tuple_
 
 from commerce_agent.domain.services.inbound.alias_rules import needs_look_up
-from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.customers.private_contacts import (
+    SqlPrivateContactStore,
+)
 from commerce_agent.infrastructure.persistence.tables import (
     conversations,
     customer_aliases,
@@ -71,7 +73,7 @@ async def unprocessed_messages(
     for row in await execute(stored.where(key.in_(list(found)))):  # another delivery was processed
         del found[row.channel_id, row.native_id]
     chats = await _chats(tx, visibility, [event for event, _, _ in found.values()])
-    private = await _private_addresses(tx)
+    private = await SqlPrivateContactStore(tx.connection, tx.tenant_id).addresses()
     shown = []
     for event, channel, received_at in found.values():
         chat = chats.get((channel.id, event.chat)) or chats.get((channel.id, event.alternate))
@@ -84,15 +86,6 @@ async def unprocessed_messages(
             name = (chat and chat.name) or event.push_name
             shown.append(UnprocessedMessage(event, received_at, name, phone))
     return shown[:MAX_SHOWN]
-
-
-async def _private_addresses(tx: Transaction) -> set[str]:
-    query = (
-        select(customer_aliases.c.address)
-        .join(customers)
-        .where(customers.c.tenant_id == tx.tenant_id, customers.c.ai_mode == AiMode.PRIVATE.value)
-    )
-    return set(await tx.connection.scalars(query))
 
 
 def _incoming(webhooks: Sequence[Any], numbers: Sequence[Any]) -> Iterator[tuple[Any, Any]]:

@@ -19,9 +19,8 @@ class PrivateContactStep:
         self, tenant_id: TenantId, chats: Sequence[RecentChat]
     ) -> set[RecentChat]:
         """Return the chats whose contacts are private already."""
-        addresses = [address for chat in chats for address in chat.addresses]
         async with self.uow(tenant_id) as uow:
-            private = await uow.history.private_among(addresses)
+            private = await uow.private_contacts.addresses()
         return {chat for chat in chats if private.intersection(chat.addresses)}
 
     async def finish(self, tenant_id: TenantId, channel_id: ChannelId, *, actor: str) -> None:
