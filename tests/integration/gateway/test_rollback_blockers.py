@@ -318,3 +318,15 @@ async def test_ai_modes_block_until_the_ai_may_answer_everyone(store, blockers, 
         "Contacts whom the AI does not always answer",
         "Chats that an AI mode has paused",
     }
+
+
+async def test_an_erased_private_contact_blocks_until_their_mode_is_removed(store, blockers):
+    chat = await rows.a_conversation(store.db, store.shop.id, store.shop.channel_id)
+    await store.must("PATCH", f"/customers/{chat.customer_id}", {"ai_mode": "private"})
+    await store.ask("DELETE", f"/customers/{chat.customer_id}")
+    assert await blockers("0154") == {"Contacts whom the AI does not always answer"}
+
+    [contact] = (await store.must("GET", "/customers?ai_mode=private"))["data"]
+    assert contact["id"] != str(chat.customer_id)
+    await store.must("PATCH", f"/customers/{contact['id']}", {"ai_mode": None, "blocked": True})
+    assert await blockers("0154") == set()

@@ -16,6 +16,7 @@ from commerce_agent.domain.value_objects.audience import Audience
 from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from shared.kernel.ids import new_id
 from tests.support import rows
+from tests.support.commerce.private_contacts import make_private
 
 AGREED = {
     "marketing_consent_source": "staff",
@@ -177,3 +178,17 @@ async def test_an_order_counts_for_the_latest_broadcast_only(shop):
     await a_paid_order(shop, (await shop.conversation(chat))["customer_id"], price=50_000)
 
     assert [(await shop.report(each)).orders for each in (first, second)] == [0, 1]
+
+
+async def test_a_private_contact_is_in_no_audience_and_leaves_a_running_broadcast(shop):
+    before, *meanwhile = await shop.subscribers(3)
+    await make_private(shop.chat_env, before)
+    assert await count(shop) == (2, 0, 0, 2)
+    await shop.start()
+    assert await shop.queued()
+
+    for address in meanwhile:
+        await make_private(shop.chat_env, address)
+    await shop.later()
+
+    assert await shop.queued() == []

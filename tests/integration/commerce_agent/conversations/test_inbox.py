@@ -288,3 +288,18 @@ async def test_out_of_hours_reply_is_sent_once_per_closed_period(
     await chat_env.people.send_as_staff(chat_env.tenant, here, "Saya masih di sini", actor="rina")
     assert await writes("wah, malam-malam", hour=21, days=1) == []
     assert await writes("makasih", hour=20, days=2) == []
+
+
+@pytest.mark.parametrize(("mode", "notices"), [("answer", 1), ("assist", 0)])
+async def test_an_assisted_chat_gets_no_out_of_hours_reply(chat_env, mode, notices):
+    await serve_by(chat_env, week=((Shift(9 * 60, 17 * 60),),) * 7)
+    await chat_env.set_mode(mode)
+    await chat_env.hears("halo")
+    await chat_env.people.take_over(chat_env.tenant, await chat_env.conversation_id(), actor="rina")
+    evening = (datetime.now(JAKARTA) + timedelta(days=1)).replace(hour=20)
+    await chat_env.db.jump((evening - datetime.now(JAKARTA)).total_seconds())
+
+    await chat_env.deliver(chat_env.hooks.message("halo?", at=evening.timestamp()))
+    await chat_env.do(await chat_env.claim("inbox.waha"))
+
+    assert len(await chat_env.bubbles("notice")) == notices

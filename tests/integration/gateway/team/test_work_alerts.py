@@ -8,6 +8,7 @@ from commerce_agent.domain.entities.proposals.content import ProposedPayment
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
+from tests.support.fakes.waha_webhooks import Webhooks
 from tests.support.gateway.app import a_shop
 from tests.support.gateway.team import a_browser
 from tests.support.gateway.work import WorkShop
@@ -172,3 +173,20 @@ async def test_a_recorded_proposal_alerts_only_the_other_members(platform, work)
 
     assert owner.titles == []
     assert any("is paid" in title for title in admin.titles)
+
+
+async def test_an_assisted_chat_alerts_only_when_it_is_overdue(platform, work):
+    shop = work.shop
+    await platform.db.execute(
+        "UPDATE channels SET ai_mode = 'assist' WHERE tenant_id = $1", shop.id
+    )
+    owner = await a_browser(platform, shop, "owner")
+    body = Webhooks().message("Ready?").body
+
+    await platform.http.post(shop.webhook, content=body, headers=shop.signed(body))
+    await platform.work()
+    assert owner.titles == []
+
+    await platform.pass_time(hours=5)
+    await platform.work()
+    assert sum(each.startswith("Overdue! Chats waiting") for each in owner.titles) == 1

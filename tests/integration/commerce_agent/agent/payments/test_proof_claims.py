@@ -167,3 +167,12 @@ async def test_the_checking_model_knows_that_a_proof_waits(open_shop, tmp_path):
         await ask(chat_env, "gimana?")
 
         assert '"proof":"waiting for staff"' in model.checks[-1][-1].text
+
+
+async def test_no_model_reads_a_receipt_before_private_contacts_are_chosen(unpaid_order):
+    async with unpaid_order(reader=Reader(is_receipt=True, amount=50_000)) as chat_env:
+        await chat_env.set_mode("answer", awaits_private_contacts=True)
+
+        await chat_env.gets_photo("sudah transfer")
+
+        assert await chat_env.count("payment_proofs", "read_amount IS NULL") == 1
