@@ -16,7 +16,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     PossibleDuplicate,
     ProposalTotalChanged,
 )
-from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from commerce_agent.infrastructure.persistence.retention import SqlRetention
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
@@ -130,6 +130,33 @@ async def test_two_taps_record_an_order_and_its_payment_once_and_silently(sale):
     assert await sale.stored("payments", "method, paid_at") == [("cash", sale.paid_at)]
     assert await sale.stored("sends", "body") == []
     assert "2 / 2" in await sale.page("/console/ai")
+
+
+@pytest.mark.parametrize("over_rest", [True, False])
+async def test_the_tick_sends_the_confirmation_and_how_to_pay(sale, work, over_rest):
+    order = await sale.order(payment_method=PaymentMethod.BANK_TRANSFER)
+
+    if over_rest:
+        await work.must("POST", f"/proposals/{order}/accept", {"notify": True})
+    await sale.tap(order, notify=True)
+    await sale.run_tasks()
+
+    [number] = await sale.stored("orders", "number")
+    [sent] = await sale.stored("sends", "body")
+    assert all(each in sent for each in (number, "Rp200.000", ACCOUNT["number"]))
+
+
+@pytest.mark.parametrize(
+    ("payments", "is_over", "sends"),
+    [([None], False, 0), ([50_000, 150_000], False, 0), ([50_000], False, 1), ([], True, 0)],
+)
+async def test_the_tick_asks_nothing_for_a_paid_or_finished_sale(sale, payments, is_over, sends):
+    order = await sale.order(payment_method=PaymentMethod.BANK_TRANSFER, is_handed_over=is_over)
+    for amount in payments:
+        await sale.payment(order, amount)
+
+    assert await sale.tap(order, notify=True) == "done"
+    assert len(await sale.stored("sends", "body")) == sends
 
 
 async def test_a_refused_proposal_stays_open(sale):

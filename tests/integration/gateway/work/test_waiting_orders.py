@@ -1,11 +1,13 @@
 """Deciding a large order, and answering whether an order was paid, in the console and over REST."""
 
 import json
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 from playwright.async_api import expect
 
+from commerce_agent.domain.value_objects.pricing import StaffCredit
 from tests.support.browser import accessibility_violations, open_browser
 from tests.support.console import PHONE
 from tests.support.gateway.console import agent as agent
@@ -52,6 +54,52 @@ async def test_an_approval_is_one_item_until_it_is_decided(http, work, owner, ac
 
     assert (decided["status"], decided["awaits_approval"]) == (status, False)
     assert set(await home(http, owner)) <= {"Orders for pick-up"}
+
+
+async def test_an_approval_or_a_return_keeps_a_contact_from_becoming_private(http, work, owner):
+    basket, _ = await work.approval()
+    requested = await work.return_request()
+    delivered = await work.must("POST", f"/orders/{requested.order_id}/deliver", {})
+
+    for customer in (basket.customer_id, delivered["customer_id"]):
+        url = f"/console/customers/{customer}/ai-mode"
+        refused = await http.post(url, data={"ai_mode": "private"}, headers=owner)
+        assert refused.json()["code"] == "contact_has_open_order"
+
+    assert (await work.must("GET", f"/orders/{basket.id}"))["awaits_approval"]
+
+
+@pytest.mark.parametrize("on_credit", [True, False])
+async def test_an_agent_approves_cash_but_not_credit(http, work, agent, on_credit):
+    basket, _ = await work.approval()
+    if on_credit:
+        async with work.uow(work.shop.id) as uow:
+            basket = await uow.orders.get(basket.id)
+            pay_on = basket.created_at.date() + timedelta(days=3)
+            credit = StaffCredit(pay_on=pay_on, max_subtotal=1, actor="Ani")
+            basket.adjustments = replace(basket.adjustments, credit=credit)
+            await uow.commit()
+    form = {"version": (await work.must("GET", f"/orders/{basket.id}"))["version"]}
+
+    tap = await http.post(f"/console/orders/{basket.id}/approve", data=form, headers=agent)
+
+    assert (tap.status_code == 403, tap.is_success) == (on_credit, not on_credit)
+
+
+async def test_a_contacts_dialog_links_the_number_that_bars_the_demo_model(http, work, owner):
+    dialog = f"/console/customers/{await work.customer()}/ai-mode"
+    number = f"/console/settings/numbers/{work.shop.channel_id}"
+    await work.db.execute(
+        "UPDATE channels SET kind = 'waha', base_url = 'http://waha.invalid', ai_mode = 'assist'"
+        " WHERE id = $1",
+        work.shop.channel_id,
+    )
+    assert f"{number}#mode" in await text_of(http, dialog, owner)
+
+    form = {"ai_mode": "assist", "allows_demo_model": True}
+    await http.post(f"{number}/mode", data=form, headers=owner)
+
+    assert number not in await text_of(http, dialog, owner)
 
 
 async def test_a_proof_a_transfer_or_a_proposal_stands_for_the_question(http, work, owner):

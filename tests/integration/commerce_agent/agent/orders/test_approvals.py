@@ -107,6 +107,27 @@ async def test_a_switch_to_cash_waits_and_its_refusal_keeps_the_order(chat):
     assert await chat.chat_env.count("orders", "status = 'confirmed'") == 1
 
 
+@pytest.mark.parametrize("decision", ["approve", "decline", None])
+async def test_an_order_is_not_chased_for_a_day_while_its_change_waits(chat, decision):
+    await chat.agree("bank_transfer")
+    deadline = (await chat.order()).expires_at
+    await chat.say("ganti tunai bisa?", change(payment="cash"), OK)
+    await chat.say("ya")
+    asked_at = (await chat.order()).approval_requested_at
+
+    assert await chat.at(deadline, minutes=-5) == ""
+    assert await chat.at(deadline, hours=1) == ""
+    assert await chat.chat_env.count("orders", "status = 'confirmed'") == 1
+
+    if decision == "approve":
+        assert "Menggantikan" in await decide(chat, decision)
+        return
+    if decision == "decline":
+        assert "tidak kami ubah" in await decide(chat, decision)
+    assert "Mohon bayar" in await chat.at(asked_at, hours=23)
+    assert "belum dibayar" in await chat.at(asked_at, days=1)
+
+
 async def test_growing_past_the_limit_waits_and_shrinking_does_not(chat):
     await set_limit(chat, 50_000)
     assert "sudah kami catat" in await chat.agree("cash")

@@ -69,3 +69,5 @@ async def test_a_mode_shows_only_what_matters_to_it(gateway_db, shop, owner, tmp
 
         await expect(page.get_by_text("Until you save a choice")).to_be_hidden()
         await expect(demo).to_be_checked()
+        await page.get_by_label("the AI keeps the books").check()
+        await expect(demo).to_be_visible()

@@ -18,13 +18,40 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.ids import TenantId
 
 MAX_WAIT: Final = timedelta(days=1)
+_LAST_NOTICE: Final = timedelta(hours=1)
+"""The time to pay after a reminder that waited for an approval."""
 
 
 async def wait_for_staff(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
     """Return until when a due reminder, expiry or request for the rest waits, if it does.
 
+    The caller holds the order's lock and commits.
+    """
+    return await _wait_for_answer(uow, order, at=at) or await _wait_for_approval(uow, order, at=at)
+
+
+async def _wait_for_approval(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
+    """Keep an order for a day from the yes to a change that staff have yet to approve."""
+    if not order.holds_stock or order.expires_at is None:
+        return None
+    requested_at = await uow.orders.change_awaits_approval_since(order)
+    if requested_at is None:
+        return None
+    deadline = requested_at + MAX_WAIT
+    remind_at = deadline - _LAST_NOTICE
+    if remind_at <= at:
+        return None
+    if order.expires_at < deadline:
+        order.hold_until(deadline, at=at)
+        await uow.tx.enqueue(expiry_task(order))
+    return remind_at
+
+
+async def _wait_for_answer(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
+    """Wait for staff who have written to say whether the order was paid.
+
     The first wait opens the question and extends the reservation. An unanswered question stays
-    open, so that nothing waits a second day. The caller holds the order's lock and commits.
+    open, so that nothing waits a second day.
     """
     if order.payment_question_at is not None:
         until = order.payment_question_at + MAX_WAIT

@@ -76,7 +76,7 @@ class PrivateNumberFixed(Conflict):
 
 class ContactHasOpenOrder(Conflict):
     code = "contact_has_open_order"
-    message = "This contact has an open order or an unchecked payment proof. Finish that first."
+    message = "This contact has an open order, return or payment proof. Finish that first."
 
 
 class BadAddress(Invalid):

@@ -35,6 +35,10 @@ class OrderRepository(Protocol):
         """Check whether a change of the order was placed. The caller holds the order's lock."""
         ...
 
+    async def change_awaits_approval_since(self, order: Order) -> datetime | None:
+        """Return since when a change of the order waits for staff, if it does. Locks nothing."""
+        ...
+
     async def channels_with_staff_message(
         self, order: Order, *, since: datetime
     ) -> list[ChannelId]:

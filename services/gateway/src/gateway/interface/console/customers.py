@@ -12,6 +12,7 @@ from commerce_agent.application.services.conversations.contact_modes import Cont
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken, RecipientOptedOut
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.ai_modes import may_demo_model_answer
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.phone import BadPhone, parse_phone
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
@@ -207,7 +208,13 @@ async def unblock_customer(view: CurrentView, customer_id: CustomerId) -> Respon
 async def contact_mode_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
     view.require(Scope.CHANNELS_WRITE)
     customer = await view.customer_queries.get(view.tenant_id, customer_id)
-    return view.fragment("console/customers/ai_mode.html", customer=customer)
+    barring_demo = []
+    if (await view.setup.queries.demo_parts(view.tenant_id)).demo_model:
+        numbers = await view.channels.list(view.tenant_id)
+        barring_demo = [each for each in numbers if each.active and not may_demo_model_answer(each)]
+    return view.fragment(
+        "console/customers/ai_mode.html", customer=customer, numbers_barring_demo=barring_demo
+    )
 
 
 @router.post("/{customer_id}/ai-mode")

@@ -524,6 +524,16 @@ async def announce_placed(
     return bool(texts)
 
 
+async def send_confirmation(
+    uow: UnitOfWork, conversation: Conversation, order: Order, language: str
+) -> None:
+    """Confirm an order that staff have accepted. A task sends its link, if it needs one."""
+    text, images = await confirmation_of(uow, order, language)
+    await send_notice(uow, conversation, text, images)
+    if order.needs_link:
+        await uow.tx.enqueue(instructions_task(order.id))
+
+
 async def confirmation_of(uow: UnitOfWork, order: Order, language: str) -> tuple[str, list[str]]:
     """Return the text and images that confirm a placed order and say how to pay it."""
     tenant = await uow.tenants.get(order.tenant_id)

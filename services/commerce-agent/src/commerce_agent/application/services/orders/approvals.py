@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.notifications.orders import confirmation_of, send_notice
+from commerce_agent.application.services.notifications.orders import send_confirmation, send_notice
 from commerce_agent.application.services.orders.changes import OrderChanges, PaymentStillOpen
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.methods import prepaid_methods
@@ -51,7 +51,8 @@ class OrderApprovalService:
                 order.approve(actor=actor, at=at)
                 await confirm_order(uow, order, order.recap, at=at, notify=False)
                 if conversation is not None:
-                    await _send_confirmation(uow, conversation, order)
+                    language = await language_for(uow, conversation)
+                    await send_confirmation(uow, conversation, order, language)
                 await uow.commit()
             return order
 
@@ -106,10 +107,3 @@ async def _lock_waiting(
     expect_version(order.version, expected_version)
     customer = await uow.customers.get(order.customer_id)
     return None if customer.blocked else conversation, order
-
-
-async def _send_confirmation(uow: UnitOfWork, conversation: Conversation, order: Order) -> None:
-    text, images = await confirmation_of(uow, order, await language_for(uow, conversation))
-    await send_notice(uow, conversation, text, images)
-    if order.needs_link:
-        await uow.tx.enqueue(instructions_task(order.id))

@@ -8,12 +8,14 @@ from typing import Unpack
 from uuid import UUID
 
 from commerce_agent.application.services.conversations.conversation_service import queue_staff_reply
+from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.conversations.recorded_proposals import (
     InBooks,
     close_recorded,
     find_in_books,
 )
 from commerce_agent.application.services.message_parts import text_parts
+from commerce_agent.application.services.notifications.orders import send_confirmation
 from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.services.payments.receipts import BadReceipt
@@ -21,6 +23,7 @@ from commerce_agent.application.services.proposals.orders import new_order
 from commerce_agent.application.services.proposals.reviews import ProposalReview, ProposalReviews
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import (
     ProposedOrder,
     ProposedPayment,
@@ -213,7 +216,22 @@ class ProposalService:
                 notify=acceptance.notify,
                 warnings=[],
             )
+            # A change has its own notification.
+            if acceptance.notify and not (proposed.replaces or proposed.is_handed_over):
+                await self._confirm_unpaid(proposal)
         return proposal
+
+    async def _confirm_unpaid(self, accepted: Proposal) -> None:
+        """Send the confirmation and how to pay, unless the customer has paid."""
+        async with self.uow(accepted.tenant_id) as uow:
+            conversation = await uow.conversations.get(accepted.conversation_id)
+            order = await uow.orders.get(OrderId(accepted.id))
+            customer = await uow.customers.get(order.customer_id)
+            proposals = await uow.proposals.of_conversation(conversation.id)
+            if not (customer.blocked or _is_covered(order, proposals)):
+                language = await language_for(uow, conversation)
+                await send_confirmation(uow, conversation, order, language)
+            await uow.commit()
 
     async def _book(
         self,
@@ -268,6 +286,16 @@ class ProposalService:
             )
             await uow.commit()
         return proposal
+
+
+def _is_covered(order: Order, proposals: Collection[Proposal]) -> bool:
+    """Check whether proposed payments reach all that the customer would be asked for now."""
+    amounts = (
+        each.content.amount or order.outstanding
+        for each in proposals
+        if isinstance(each.content, ProposedPayment) and each.pays(order.id)
+    )
+    return sum(each.amount for each in amounts) >= order.due_now.amount
 
 
 def _require_new(books: InBooks, acceptance: Acceptance) -> None:

@@ -22,13 +22,13 @@ HAS_OPEN_ORDER_SQL: Final = f"""
             AND (status IN ({sql_list(IN_PROGRESS_STATUSES)}) OR proof_at IS NOT NULL))
     OR EXISTS (SELECT FROM unmatched_proofs WHERE tenant_id = :tenant
                AND customer_id = :customer AND dismissed_at IS NULL AND NOT is_test)
+    OR EXISTS (SELECT FROM returns r JOIN orders o ON o.tenant_id = :tenant AND o.id = order_id
+               WHERE r.tenant_id = :tenant AND o.customer_id = :customer
+                 AND r.status IN ('requested', 'approved', 'received'))
 """  # noqa: S608 - constants
 _BUSY: Final = text(
     f"""
     SELECT {HAS_OPEN_ORDER_SQL}
-        OR EXISTS (SELECT FROM returns r JOIN orders o ON o.tenant_id = :tenant AND o.id = order_id
-                   WHERE r.tenant_id = :tenant AND o.customer_id = :customer
-                     AND r.status IN ('requested', 'approved', 'received'))
         OR EXISTS (SELECT FROM shipments s
                    JOIN orders o ON o.tenant_id = :tenant AND o.id = s.order_id
                    WHERE s.tenant_id = :tenant AND o.customer_id = :customer

@@ -28,7 +28,13 @@ HAD_PRIVATE_CONTACT_SQL: Final = f"(SELECT count(*) > 0 FROM ({EVER_PRIVATE_IDS_
 _EXIST: Final = text(
     "SELECT count(*) > 0 FROM customers WHERE tenant_id = :tenant AND ai_mode = 'private'"
 )
-_HAS_OPEN_ORDER: Final = text(f"SELECT {HAS_OPEN_ORDER_SQL}")
+_HAS_OPEN_ORDER: Final = text(
+    f"""
+    SELECT {HAS_OPEN_ORDER_SQL}
+        OR EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer
+                   AND status = 'draft' AND approval_requested_at IS NOT NULL)
+    """
+)
 
 _IN_CHAT: Final = "tenant_id = :tenant AND conversation_id = :conversation"
 _PROBLEM: Final = "jsonb_build_object('problem', 'private')"

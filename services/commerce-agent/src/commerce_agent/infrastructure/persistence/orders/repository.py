@@ -137,6 +137,16 @@ class SqlOrderRepository(TenantStore):
         query = select_replacement(order).with_only_columns(orders.c.id)
         return await self._connection.scalar(query) is not None
 
+    async def change_awaits_approval_since(self, order: Order) -> datetime | None:
+        query = select(orders.c.approval_requested_at).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.customer_id == order.customer_id,
+            orders.c.status == OrderStatus.DRAFT,
+            orders.c.replaces == order.id,
+        )
+        since: datetime | None = await self._connection.scalar(query)
+        return since
+
     async def channels_with_staff_message(
         self, order: Order, *, since: datetime
     ) -> list[ChannelId]:

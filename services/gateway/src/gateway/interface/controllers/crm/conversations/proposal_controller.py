@@ -130,7 +130,10 @@ class AcceptProposalBody(RequestBody):
     paid_into: str | None = Field(
         default=None, max_length=limits.NAME, description="A transfer's bank account."
     )
-    notify: bool = Field(default=False, description="Send the customer the usual notifications.")
+    notify: bool = Field(
+        default=False,
+        description="Send the customer the usual notifications, and how to pay an unpaid order.",
+    )
 
 
 class DismissProposalBody(RequestBody):
