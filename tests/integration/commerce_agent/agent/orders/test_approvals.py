@@ -1,5 +1,8 @@
 """A large order without prepayment is placed only once staff approve it."""
 
+from dataclasses import replace
+from datetime import time
+
 import pytest
 import pytest_asyncio
 
@@ -7,6 +10,7 @@ from commerce_agent.application.services.orders.approvals import OrderApprovalSe
 from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.domain.entities.orders.errors import NoApprovalWaiting
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.deposits import DepositSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from tests.support.commerce.own_number.coffee_chat import OK
@@ -109,6 +113,11 @@ async def test_a_switch_to_cash_waits_and_its_refusal_keeps_the_order(chat):
 
 @pytest.mark.parametrize("decision", ["approve", "decline", None])
 async def test_an_order_is_not_chased_for_a_day_while_its_change_waits(chat, decision):
+    async with chat.uow(chat.chat_env.tenant) as uow:
+        shop = await uow.tenants.get(chat.chat_env.tenant)
+        never_quiet = replace(shop.selling, quiet_hours=QuietHours(time(), time()))
+        shop.set_selling_rules(never_quiet, at=await uow.now())
+        await uow.commit()
     await chat.agree("bank_transfer")
     deadline = (await chat.order()).expires_at
     await chat.say("ganti tunai bisa?", change(payment="cash"), OK)
