@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 from playwright.async_api import expect
 
+from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.domain.value_objects.pricing import StaffCredit
 from tests.support.browser import accessibility_violations, open_browser
 from tests.support.console import PHONE
@@ -166,3 +167,19 @@ async def test_a_phone_answers_each_in_two_taps(work, owner, gateway_db):
         await expect(page.locator("[id^=question-]")).to_have_count(0)
         await context.close()
     assert (await work.must("GET", f"/orders/{paid['id']}"))["status"] == "paid"
+
+
+@pytest.mark.parametrize("is_approved", [True, False])
+async def test_only_an_approval_extends_credit_to_a_larger_basket(work, is_approved):
+    basket, _ = await work.approval()
+    async with work.uow(work.shop.id) as uow:
+        at = await uow.now()
+        order = await uow.orders.get(basket.id)
+        credit = StaffCredit(pay_on=at.date() + timedelta(days=3), max_subtotal=1, actor="Ani")
+        order.adjustments = replace(order.adjustments, credit=credit)
+        order.shown = order.recap
+        if is_approved:
+            order.approve(actor="Ani", at=at)
+        await confirm_order(uow, order, order.recap, at=at)
+
+    assert order.collect_later is is_approved

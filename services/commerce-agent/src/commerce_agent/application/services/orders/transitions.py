@@ -159,7 +159,7 @@ async def _await_payment(
     if not order.total.amount and (order.charges or order.payment_method):
         await uow.flush()  # the database follows the statuses one at a time
         await complete_sale(uow, order, at=at)
-    elif (credit := order.adjustments.credit) and not order.collect_later:
+    elif (credit := order.adjustments.credit) and not (order.collect_later or order.exceeds_credit):
         due_at = datetime.combine(credit.pay_on, DUE_TIME, ZoneInfo(tenant.timezone))
         order.allow_collect_later(at=at, due_at=due_at, actor=credit.actor)
         await process_rest(uow, order, at=at)

@@ -12,6 +12,12 @@ from commerce_agent.domain.value_objects.orders.selling import Recap
 class Approval(Basket):
     """The part of `Order` that keeps a yes until staff decide. It reserves no stock."""
 
+    @property
+    def exceeds_credit(self) -> bool:
+        """True if it has grown since staff allowed a later payment."""
+        credit = self.adjustments.credit
+        return credit is not None and self.subtotal.amount > credit.max_subtotal
+
     def request_approval(
         self, agreed: Recap, *, at: datetime, note: str, scheduled_for: datetime | None
     ) -> None:
@@ -32,6 +38,9 @@ class Approval(Basket):
         self.require_waiting_approval()
         self.approval_requested_at = None
         self.shown_at = at
+        if credit := self.adjustments.credit:
+            credit = replace(credit, max_subtotal=self.subtotal.amount)
+            self.adjustments = replace(self.adjustments, credit=credit)
         self._record(OrderApprovalDecided(**self._event_fields(at), is_approved=True, actor=actor))
 
     def decline(self, *, actor: str, at: datetime) -> None:

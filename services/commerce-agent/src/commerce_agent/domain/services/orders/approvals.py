@@ -16,8 +16,8 @@ def needs_approval(order: Order, settings: DepositSettings, replaced: Order | No
     """Check whether a shown basket asks the shop to work unpaid beyond what it has allowed."""
     if replaced is not None and _is_within(order, replaced):
         return False
-    if credit := order.adjustments.credit:
-        return order.subtotal.amount > credit.max_subtotal
+    if order.adjustments.credit:
+        return order.exceeds_credit
     paid = order.adjustments.carried
     is_prepaid = not order.is_paid_at_hand_over or order.deposit > paid
     return not is_prepaid and settings.needs_approval(order.total.amount - paid)
