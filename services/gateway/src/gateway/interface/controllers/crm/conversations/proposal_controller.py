@@ -157,7 +157,7 @@ async def list_proposals(
     limit: Limit = 20,
     cursor: Cursor = None,
 ) -> PageOf[ProposalResponse]:
-    """List proposals, oldest first. This also needs `orders:read`."""
+    """List proposals, oldest first. Also needs the scope `orders:read`."""
     caller.require(Scope.ORDERS_READ)
     page = await queries.list(
         tenant, status=status, conversation_id=conversation_id, limit=limit, cursor=cursor
