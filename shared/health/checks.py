@@ -5,7 +5,7 @@ import shutil
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from pathlib import Path
 from typing import Any, Final
@@ -42,7 +42,7 @@ _MAX_RELEASE_AGE: Final = timedelta(days=123)
 _PING_TIMEOUT: Final = timedelta(seconds=4)
 _NUMBERS: Final = (
     select(*channels.c["tenant_id", "kind", "name", "phone", "state", "problem", "active"])
-    .add_columns(*channels.c["base_url", "problem_detail", "unable_to_send_since"])
+    .add_columns(*channels.c["base_url", "problem_detail", "unable_to_send_since", "ai_mode"])
     .join(tenants, tenants.c.id == channels.c.tenant_id)
     .where(channels.c.active, tenants.c.status == "active")
 )
@@ -70,6 +70,8 @@ class Health:
         lowest = Severity.ADVICE if is_live else Severity.WARNING
         found = [*self._of(numbers), *self.models.get(tenant_id, ())]
         found += [own[tenant_id] for own in (self.restores, self.feeds) if tenant_id in own]
+        if _are_all_assisted(numbers):
+            found = [replace(problem, is_assisted=True) for problem in found]
         problems = (p for p in found if p.is_for_shops and p.kind.severity >= lowest)
         return sorted(problems, key=lambda each: list(ProblemKind).index(each.kind))
 
@@ -144,6 +146,13 @@ def is_linked(channel: Any) -> bool:
     """Check whether a channel row is a real number that has been connected."""
     is_real = not capabilities_of(channel.kind).simulated
     return is_real and (channel.phone is not None or channel.state == "working")
+
+
+def _are_all_assisted(numbers: Sequence[Any]) -> bool:
+    linked = [each for each in numbers if each.active and is_linked(each)]
+    return bool(linked) and all(
+        each.ai_mode == "assist" and capabilities_of(each.kind).pairing for each in linked
+    )
 
 
 def _number_problems(numbers: Sequence[Any]) -> Iterator[Problem]:

@@ -34,7 +34,7 @@ class ModelFailure(Problem):
     is_platform_model: bool = False
     successor: str | None = None
 
-    def wording(self, language: str) -> Wording:
+    def _usual_wording(self, language: str) -> Wording:
         texts = texts_in(language)
         title = texts.faults[self.fault].format(name=self.name)
         is_outage = self.kind is ProblemKind.MODEL_OUTAGE
@@ -57,7 +57,7 @@ class ModelRetirement(Problem):
     is_past: bool = False
     successor: str | None = None
 
-    def wording(self, language: str) -> Wording:
+    def _usual_wording(self, language: str) -> Wording:
         texts = texts_in(language)
         title = texts.retired if self.is_past else texts.retires
         return Wording(

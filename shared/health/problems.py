@@ -1,6 +1,6 @@
 """The health problems that an owner is told about, with their severity and their wording."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import IntEnum, StrEnum, auto
 from typing import Final, NamedTuple
 
@@ -98,8 +98,16 @@ class Problem:
     detail: str = ""
     """The cause, in English, for the operator. Shops never see it."""
     is_for_shops: bool = True
+    is_assisted: bool = field(default=False, kw_only=True)
+    """True if staff answer all of the shop's numbers on their phones."""
 
     def wording(self, language: str) -> Wording:
+        wording = self._usual_wording(language)
+        if self.is_assisted and self.kind in _STOP_PROPOSALS:
+            return wording._replace(effect=_ASSISTED_EFFECTS.get(language, _ASSISTED_EFFECTS["en"]))
+        return wording
+
+    def _usual_wording(self, language: str) -> Wording:
         texts = (_INDONESIAN if language == "id" else _ENGLISH)[self.kind]
         return texts._replace(title=texts.title.format(name=self.name))
 
@@ -107,6 +115,13 @@ class Problem:
         return may_change_shop or self.kind.severity is Severity.OUTAGE
 
 
+_STOP_PROPOSALS: Final = frozenset(
+    {ProblemKind.REPLIES_STALLED, ProblemKind.NUMBER_DISCONNECTED, ProblemKind.MODEL_OUTAGE}
+)
+_ASSISTED_EFFECTS: Final = {
+    "en": "The AI reads no chats and proposes no sales. Go on replying from your phone.",
+    "id": "AI tidak membaca chat dan tidak mengusulkan penjualan. Tetap balas dari HP Anda.",
+}
 _ENGLISH: Final = {
     ProblemKind.SERVER_REPLACED: Wording(
         "This server was replaced by a restored one",

@@ -43,6 +43,7 @@ def upgrade() -> None:
     )
     op.execute("ALTER TABLE customers ADD ai_mode text")
     op.execute("ALTER TABLE conversations ADD is_assisted boolean NOT NULL DEFAULT false")
+    op.execute("GRANT SELECT (ai_mode) ON channels TO platform_sweeper")
     op.execute(_AUDIT_CHANNEL)
 
 

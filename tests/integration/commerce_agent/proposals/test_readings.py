@@ -14,6 +14,7 @@ from commerce_agent.application.services.proposals.reviews import ProposalReview
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from commerce_agent.infrastructure.llm.draft_check import DraftCheck
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.health.checks import read_health
 from tests.support.commerce.agent import ask
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
@@ -396,3 +397,23 @@ async def test_staff_hear_once_of_a_recorded_order_that_was_called_off(after_rec
 
     assert await chat.env.count("tickets", f"subject ~ '{number}' AND customer_id IS NULL") == 1
     assert await chat.env.count("orders", "status = 'confirmed'") == 1
+
+
+@pytest.mark.parametrize(("mode", "effect"), [("assist", "proposes no sales"), ("answer", "wait")])
+async def test_a_fault_that_stops_readings_is_a_health_problem(chat, mode, effect):
+    env = chat.env
+    await sold(chat)
+    await chat.says("> makasih")
+    await env.db.execute(
+        "INSERT INTO llm_budgets (tenant_id, tokens_per_day) VALUES ($1, 1)", env.tenant
+    )
+    await chat.read()
+    await env.db.execute(
+        "UPDATE channels SET kind = 'waha', base_url = 'http://waha.invalid', state = 'working',"
+        " ai_mode = $1",
+        mode,
+    )
+
+    health = await read_health(env.work.database, None)
+    problems = {each.kind: each for each in health.of_shop(health.numbers[env.tenant], env.tenant)}
+    assert effect in problems["model_outage"].wording("en").effect
