@@ -7,14 +7,12 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.services.channels.cloud_numbers import BadPin
-from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.domain.entities.channels.channel import (
     BadChannel,
     ChannelKind,
     ChannelNameTaken,
 )
 from gateway.application.public_urls import PublicAddresses
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -77,9 +75,7 @@ async def new_cloud_number_page(view: CurrentView) -> Response:
 
 
 @router.post("")
-async def add_cloud_number(
-    view: CurrentView, form: Annotated[NewCloudForm, Form()], modes: Service[AiModeService]
-) -> Response:
+async def add_cloud_number(view: CurrentView, form: Annotated[NewCloudForm, Form()]) -> Response:
     async with all_or_nothing():
         with errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
             channel, _secret = await view.channels.create(
@@ -89,7 +85,7 @@ async def add_cloud_number(
                 verify_token=secrets.token_urlsafe(24),
                 **form.settings(needs_secrets=True),
             )
-        await save_mode(view, modes, channel, form)
+        await save_mode(view, channel, form)
     return done(go_to=f"{_PATH}/{channel.id}" + ("?from=setup" if is_from_setup(view) else ""))
 
 

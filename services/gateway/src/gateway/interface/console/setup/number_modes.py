@@ -6,7 +6,6 @@ from typing import Annotated, Literal
 from fastapi import Form, Response
 
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.value_objects.ai_mode import AiMode
@@ -44,12 +43,12 @@ async def mode_facts(view: View) -> ModeFacts | None:
     return ModeFacts(has_demo_model=not progress.model, has_hours=not hours.is_always)
 
 
-async def save_mode(view: View, modes: AiModeService, channel: Channel, form: ModeForm) -> None:
+async def save_mode(view: View, channel: Channel, form: ModeForm) -> None:
     """Store the form's mode, if it has one. A new phone then waits for its private contacts."""
     if form.ai_mode is None:
         return
     mode = AiMode(form.ai_mode)
-    await modes.set_number_mode(
+    await view.ai_modes.set_number_mode(
         view.tenant_id,
         channel.id,
         mode,
@@ -65,9 +64,8 @@ async def change_number_mode(
     channel_id: ChannelId,
     form: Annotated[ModeForm, Form()],
     channels: Service[ChannelService],
-    modes: Service[AiModeService],
 ) -> Response:
-    await save_mode(view, modes, await channels.get(view.tenant_id, channel_id), form)
+    await save_mode(view, await channels.get(view.tenant_id, channel_id), form)
     return done(_("Number saved"), reload=True)
 
 

@@ -12,7 +12,6 @@ from fastapi import Form, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 from pydantic import Field, Json
 
-from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.domain.entities.channels.channel import (
     BadChannel,
     Channel,
@@ -121,23 +120,19 @@ async def numbers_page(view: CurrentView) -> Response:
 
 
 @router.post("")
-async def add_number(
-    view: CurrentView, form: Annotated[NewNumberForm, Form()], modes: Service[AiModeService]
-) -> Response:
+async def add_number(view: CurrentView, form: Annotated[NewNumberForm, Form()]) -> Response:
     """Add a number on the platform's WAHA server and open its page."""
     async with all_or_nothing():
         with errors_by_field(), errors_on("name", ChannelNameTaken):
             channel = await view.setup.numbers.add(
                 view.tenant_id, view.shop.slug, form.name or await free_name(view)
             )
-        await save_mode(view, modes, channel, form)
+        await save_mode(view, channel, form)
     return await _start_and_open(view, channel.id)
 
 
 @router.post("/own-server")
-async def add_own_number(
-    view: CurrentView, form: Annotated[OwnServerForm, Form()], modes: Service[AiModeService]
-) -> Response:
+async def add_own_number(view: CurrentView, form: Annotated[OwnServerForm, Form()]) -> Response:
     async with all_or_nothing():
         with (
             errors_by_field(),
@@ -152,7 +147,7 @@ async def add_own_number(
                 base_url=form.base_url,
                 api_key=form.api_key or None,
             )
-        await save_mode(view, modes, channel, form)
+        await save_mode(view, channel, form)
     return await _start_and_open(view, channel.id)
 
 
