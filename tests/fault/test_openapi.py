@@ -221,6 +221,7 @@ async def everything(platform: AttackedPlatform) -> Mapping[str, str]:
     return {
         "shipment_id": str(shipment),
         "return_id": str(new_id()),
+        "proposal_id": str(new_id()),
         "photo_id": str(new_id()),
         "price_list_id": price_list.json()["id"],
         "voucher_id": voucher.json()["id"],

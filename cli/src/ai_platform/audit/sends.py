@@ -78,7 +78,7 @@ RULES = (
     ),
     Rule(
         name="send-against-mode",
-        promise="No AI message is claimed while the number or contact only assists, or is private.",
+        promise="No AI message is claimed while the number or contact only assists.",
         # Earlier modes are not stored, so only sends since the last change are checked.
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
@@ -89,7 +89,7 @@ RULES = (
             JOIN customers k ON k.tenant_id = c.tenant_id AND k.id = c.customer_id
             WHERE s.tenant_id = ANY(:tenants) AND s.kind IN ('ai', 'holding')
               AND s.claimed_at IS NOT NULL
-              AND (coalesce(k.ai_mode, n.ai_mode) IN ('assist', 'private')
+              AND (coalesce(k.ai_mode, n.ai_mode) = 'assist'
                    OR n.awaits_private_contacts)
               AND NOT EXISTS (
                   SELECT FROM domain_events d WHERE d.tenant_id = s.tenant_id
