@@ -13,7 +13,9 @@ NEW_TERMS = {"made_to_order_only": False, "round_to": 0, "due_by_ready_day": Fal
 async def test_a_deposit_is_taken_listed_and_kept(orders_api):
     terms = {"rule": {"percent": None, "amount": 43_000}, "min_total": 0, "due_days": 3}
     await orders_api.must("PUT", "/deposit-settings", terms)
-    assert await orders_api.must("GET", "/deposit-settings") == terms | NEW_TERMS
+    assert await orders_api.must("GET", "/deposit-settings") == terms | NEW_TERMS | {
+        "approval_above": None
+    }
     is_problem(await orders_api.ask("PUT", "/deposit-settings", {"rule": {}}), 422, "bad_deposit")
 
     order = await orders_api.confirmed()

@@ -116,7 +116,7 @@ async def test_its_customer_counts_once_they_write_to_a_real_number(
         return [each.count("Sari") > 0 for each in pages], preview["audience"]["matching"]
 
     assert await seen() == ([False, False], 0)
-    assert '{"inbox": 0, "orders": 0, "tickets": 1}' in await page("status")
+    assert '{"inbox": 0, "orders": 0, "proposals": 0, "tickets": 1}' in await page("status")
     assert ">Tes</a>" not in await page("tickets")
     assert "Nobody" in await page("tickets")
     assert ">Tes</a>" in await page("tickets?text=tes")
