@@ -57,6 +57,14 @@ async def test_a_silent_order_blocks_until_its_messages_are_on(store, blockers):
     assert await blockers("0154") == set()
 
 
+async def test_an_order_at_agreed_prices_blocks(store, blockers):
+    await store.placed()
+    agree = "UPDATE orders SET terms = terms || $2::jsonb WHERE tenant_id = $1"
+    sheet = '{"sheets": [{"regular": {}, "agreed": {}}]}'
+    await store.db.execute(agree, store.shop.id, sheet)
+    assert await blockers("0154") == {"Orders in progress at agreed prices"}
+
+
 async def test_an_exchange_blocks_while_it_is_approved(store, blockers):
     exchange = await store.came_back(await delivered(store), "GAMIS-L")
     assert await blockers() == {"Approved exchanges"}
@@ -196,6 +204,8 @@ async def test_a_proof_blocks_while_it_waits_for_an_order(store, blockers):
     await store.db.execute(
         "INSERT INTO unmatched_proofs (tenant_id, id, customer_id, path, mimetype, digest)"
         " SELECT tenant_id, id, customer_id, 'proof.png', 'image/png', '' FROM orders"
+        " WHERE tenant_id = $1",
+        store.shop.id,
     )
     assert await blockers("0133") == {"Payment proofs that are on no order"}
 

@@ -16,7 +16,7 @@ from commerce_agent.domain.value_objects.audience import Audience
 from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from shared.kernel.ids import new_id
 from tests.support import rows
-from tests.support.commerce.private_contacts import make_private
+from tests.support.commerce.own_number.private_contacts import make_private
 
 AGREED = {
     "marketing_consent_source": "staff",

@@ -7,7 +7,9 @@ from fastapi import Form, Response
 from fastapi.responses import RedirectResponse
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
+from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.order_queries import OrderFilter
+from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.conversations.contact_modes import ContactModeService
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken, RecipientOptedOut
@@ -36,6 +38,7 @@ from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
+from gateway.wiring.container import SetupServices
 from shared.kernel.errors import Conflict
 
 router = console_router("/console/customers", Scope.CUSTOMERS_READ)
@@ -205,12 +208,18 @@ async def unblock_customer(view: CurrentView, customer_id: CustomerId) -> Respon
 
 
 @router.get("/{customer_id}/ai-mode")
-async def contact_mode_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
+async def contact_mode_dialog(
+    view: CurrentView,
+    customer_id: CustomerId,
+    customers: Service[CustomerQueries],
+    setup: Service[SetupServices],
+    channels: Service[ChannelService],
+) -> Response:
     view.require(Scope.CHANNELS_WRITE)
-    customer = await view.customer_queries.get(view.tenant_id, customer_id)
+    customer = await customers.get(view.tenant_id, customer_id)
     barring_demo = []
-    if (await view.setup.queries.demo_parts(view.tenant_id)).demo_model:
-        numbers = await view.channels.list(view.tenant_id)
+    if (await setup.queries.demo_parts(view.tenant_id)).demo_model:
+        numbers = await channels.list(view.tenant_id)
         barring_demo = [each for each in numbers if each.active and not may_demo_model_answer(each)]
     return view.fragment(
         "console/customers/ai_mode.html", customer=customer, numbers_barring_demo=barring_demo
