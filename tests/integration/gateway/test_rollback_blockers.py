@@ -59,10 +59,14 @@ async def test_a_silent_order_blocks_until_its_messages_are_on(store, blockers):
 
 async def test_an_order_at_agreed_prices_blocks(store, blockers):
     await store.placed()
-    agree = "UPDATE orders SET terms = terms || $2::jsonb WHERE tenant_id = $1"
+    terms = await store.db.fetchval("SELECT terms FROM orders WHERE tenant_id = $1", store.shop.id)
+    agree = "UPDATE orders SET terms = $2 WHERE tenant_id = $1"
     sheet = '{"sheets": [{"regular": {}, "agreed": {}}]}'
     await store.db.execute(agree, store.shop.id, sheet)
     assert await blockers("0154") == {"Orders in progress at agreed prices"}
+
+    await store.db.execute(agree, store.shop.id, terms)
+    assert await blockers("0154") == set()
 
 
 async def test_an_exchange_blocks_while_it_is_approved(store, blockers):
