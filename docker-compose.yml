@@ -148,6 +148,8 @@ services:
       - {type: bind, source: ./backups/daily, target: /backups, bind: {create_host_path: false}}
       - /tmp
     restart: unless-stopped
+    # it makes a last upload
+    stop_grace_period: 60s
     # before Compose 5.0.2, `up --wait` fails on a service whose check is disabled
     healthcheck: {<<: *health, test: [CMD, test, -w, /backups]}
     deploy: {resources: {limits: {memory: 512M}}}

@@ -86,6 +86,8 @@ class Renderer:
         # The summary is the description's first sentence.
         yield escape("".join(re.split(r"\.(?:\s+|\Z)", operation["description"], maxsplit=1)[1:]))
         yield f"**Scope:** {scopes(operation)}"
+        for sample in operation.get("x-codeSamples", []):
+            yield f"**Example:**\n\n```{sample['lang']}\n{sample['source']}\n```"
         yield table("Parameter", [self._parameter(p) for p in operation.get("parameters", [])])
         if body := operation.get("requestBody"):
             label = "Body" if body.get("required") else "Optional body"

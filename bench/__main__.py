@@ -18,6 +18,7 @@ SCENARIOS = {
     "order-cost": "bench.scenarios.order_cost:OrderCost",
     "console": "bench.scenarios.console:Console",
     "reports": "bench.scenarios.reports:Reports",
+    "catalogue": "bench.scenarios.reports:Catalogue",
     "search": "bench.scenarios.search:Search",
     "addresses": "bench.scenarios.addresses:Addresses",
     "storefront": "bench.scenarios.storefront:Storefront",
@@ -25,9 +26,12 @@ SCENARIOS = {
     "knowledge": "bench.scenarios.knowledge:Knowledge",
     "images": "bench.scenarios.images:Images",
     "in-flight": "bench.scenarios.in_flight:InFlight",
+    "job-keys": "bench.scenarios.job_keys:JobKeys",
     "jobs": "bench.scenarios.jobs:Jobs",
+    "outage": "bench.scenarios.outage:Outage",
     "end-to-end": "bench.scenarios.end_to_end:EndToEnd",
     "release": "bench.scenarios.release:Release",
+    "idle": "bench.scenarios.idle:Idle",
     "first-start": "bench.scenarios.first_start:FirstStart",
 }
 

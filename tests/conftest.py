@@ -17,6 +17,7 @@ import structlog
 from pwdlib.hashers.argon2 import Argon2Hasher
 
 from commerce_agent.application.services.conversations import hand_over
+from commerce_agent.application.services.notifications import orders as order_notices
 from commerce_agent.domain.services.payments import deadlines as payment_deadlines
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from shared.config.env_file import PATH_VARIABLE
@@ -106,7 +107,7 @@ def pytest_report_header(config: pytest.Config) -> str:
 
 @pytest.fixture(scope="session", autouse=True)
 def always_daytime() -> Iterator[Callable[..., datetime]]:
-    """Keep payment deadlines and the AI's return independent of the hour at which the tests run.
+    """Keep deadlines, orders' notices and the AI's return independent of the hour of the test run.
 
     Most tests use the real clock. Yields the real function, for `shop_nights`.
     """
@@ -114,6 +115,7 @@ def always_daytime() -> Iterator[Callable[..., datetime]]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(payment_deadlines, "next_daytime", lambda _tenant, at: at)
         patch.setattr(hand_over, "after_quiet_hours", lambda _tenant, at: at)
+        patch.setattr(order_notices, "after_quiet_hours", lambda _tenant, at: at)
         yield real
 
 
@@ -122,6 +124,7 @@ def shop_nights(always_daytime: Callable[..., datetime], monkeypatch: pytest.Mon
     """Let nights and closing hours move deadlines, for a test that sets the clock itself."""
     monkeypatch.setattr(payment_deadlines, "next_daytime", always_daytime)
     monkeypatch.setattr(hand_over, "after_quiet_hours", after_quiet_hours)
+    monkeypatch.setattr(order_notices, "after_quiet_hours", after_quiet_hours)
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -60,6 +60,7 @@ PAGES: Final = {
     "orders.receipt": "orders/{order}/receipt",
     "orders.packing_slip": "orders/{order}/packing-slip",
     "orders.new": "orders/new?customer={customer}",
+    "orders.new.search": "orders/new?customer={customer}&search=kategori",
     "orders.ship": "orders/{to_pack}/ship",
     "packing": "packing",
     "packing.later": "packing?group=later",

@@ -1,4 +1,4 @@
-"""A year's reports in the large shop, beside the last release.
+"""A year's reports and the catalogue's pages in the large shop, beside the last release.
 
 Both gateways read the same database, and requests alternate between them.
 """
@@ -19,12 +19,12 @@ from bench.scenarios.release import RELEASE, compared, environment_of, unpack
 from tests.support.servers.ports import free_port
 
 REQUESTS_PER_ROUND: Final = 5
-REPORT_PAGES: Final = ("reports.year", "reports.more.year")
 
 
 class Reports:
     name = "reports"
     title = f"A year's reports with {ORDERS:,} orders, beside release {RELEASE}"
+    pages: tuple[str, ...] = ("reports.year", "reports.more.year")
 
     async def run(self, options: Options) -> list[Row]:
         orders = max(2000, options.count(round(ORDERS * options.scale)))
@@ -33,8 +33,18 @@ class Reports:
             _release_beside(ours, options.folder) as theirs,
         ):
             return [
-                row for name in REPORT_PAGES for row in await _compare(name, ours, theirs, options)
+                row for name in self.pages for row in await _compare(name, ours, theirs, options)
             ]
+
+
+class Catalogue(Reports):
+    name = "catalogue"
+    title = f"The pages and searches that read products, beside release {RELEASE}"
+    pages = tuple(
+        name
+        for name in PAGES
+        if name.startswith(("products", "orders.new", "orders.order", "packing"))
+    )
 
 
 @asynccontextmanager

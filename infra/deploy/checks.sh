@@ -7,6 +7,8 @@ problem() {
     problems=$((problems + 1))
     echo "PROBLEM: $*" >&2
 }
+# A shop that runs must still be able to get a correction.
+problem_if_new() { if [ -n "$database" ]; then note "$@"; else problem "$@"; fi; }
 stop_on_problems() {
     [ $problems -eq 0 ] || fail "Nothing was changed. Solve each problem and run the command again."
 }
@@ -57,7 +59,17 @@ END
         --format '{{.Label "com.docker.compose.service"}}')
     volumes=$(docker volume ls --quiet)
     database=$(echo "$volumes" | grep -Fx "${project}_postgres" || true)
+    [ "$arch" != x86_64 ] || is_skipped cpu || check_processor
     is_skipped memory || check_memory "$((memory / 1000000))"
+}
+
+# NumPy is built for x86-64-v2, which a generic virtual processor lacks.
+check_processor() {
+    flags=$(LC_ALL=C lscpu 2>/dev/null | grep '^ *Flags:') ||
+        { note "The processor was not checked, because lscpu does not list its flags." && return; }
+    ! matches "$flags" ' sse4_2( |$)' || return 0
+    problem_if_new "The processor lacks SSE 4.2. Ask your provider to set its type to 'host'," \
+        "or choose another server."
 }
 
 # check_memory MEGABYTES. A server that is sold with 2 GB reports a little less.
@@ -72,8 +84,7 @@ check_memory() {
     advice="With $1 MB of memory, WAHA and an upgrade need 1 GB of swap. As root, run:
     fallocate -l 2G /swapfile && chmod 600 /swapfile && mkswap /swapfile && swapon /swapfile
     echo '/swapfile none swap sw 0 0' >>/etc/fstab"
-    # a shop that runs must still be able to get a correction
-    if [ -n "$database" ]; then note "$advice"; else problem "$advice"; fi
+    problem_if_new "$advice"
 }
 
 # The Dockerfile needs BuildKit, and recent versions of Compose refuse a Buildx before 0.17.

@@ -27,7 +27,15 @@ write_settings() {
         matches ",$profiles," ",$profile," || save COMPOSE_PROFILES "${profiles:+$profiles,}$profile"
     done
     [ "$arch" != aarch64 ] || save WAHA_ARM true
+    # only for a new database: an upgrade or a restore must not start to remove data
+    if [ -z "$schema" ]; then
+        save_default RETENTION_RAW_EVENTS_DAYS 30
+        save_default RETENTION_JOURNALS_DAYS 90
+    fi
 }
+
+# save_default NAME VALUE: an empty value in .env is a choice too.
+save_default() { grep -Eq "^(export )?$1 *=" .env || save "$1" "$2"; }
 
 # A wrong setting would stop every release, so there would be none to go back to.
 check_image() {

@@ -168,12 +168,15 @@ class LlmSettings(Group):
     llm_max_retries: int = Field(default=3, ge=0)
     llm_retry_initial_delay: Seconds = timedelta(seconds=1)
     llm_retry_max_delay: Seconds = timedelta(seconds=60)
+    llm_retry_budget_floor: int = Field(default=3, ge=0)
+    """Retries a minute that a process may always make within its calls to one provider account."""
     llm_provider_concurrency: int = Field(default=64, ge=1)
     """Maximum concurrent calls per provider, model and key, in each worker process."""
     circuit_breaker_failure_threshold: int = Field(default=5, ge=1)
     circuit_breaker_success_threshold: int = Field(default=2, ge=1)
     circuit_breaker_timeout_seconds: Seconds = timedelta(seconds=60)
     job_default_max_retries: int = Field(default=3, ge=0, le=20)
+    job_default_needs_moderation: bool = False
     job_refusal_is_result: bool = True
     """False takes "I can't help with that" for an invalid response, as 0.4.0 did."""
 

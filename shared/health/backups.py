@@ -11,7 +11,9 @@ from shared.health.problems import Problem, ProblemKind
 from shared.persistence.tables import backup_schedule, missing_media, off_server_backup
 
 _MAX_FAILING: Final = timedelta(hours=1)
-"""An upload is retried four times before anyone is told."""
+"""Only then does a failing upload fail ``doctor``."""
+_RETRY_TIME: Final = timedelta(minutes=2)
+"""An upload is retried once before anyone is told."""
 _MAX_UNCHECKED: Final = timedelta(hours=2)
 """The schedule checks every 15 minutes. The rest is for a large upload, and for a restart."""
 _MAX_COPY_AGE: Final = timedelta(days=2)
@@ -51,6 +53,8 @@ def _copy_problems(copy: Row[Any], now: datetime) -> Iterator[Problem]:
     elif _has_stopped(copy, now):
         detail = f"the newest is of {copy.copied_at:%F %R} UTC: see the log of daily-backup"
         yield Problem(ProblemKind.COPY_FAILED, detail=detail)
+    elif copy.failure and now - copy.failing_since >= _RETRY_TIME:
+        yield Problem(ProblemKind.COPY_RETRYING, detail=copy.failure)
 
 
 def _has_stopped(copy: Row[Any], now: datetime) -> bool:

@@ -3,34 +3,50 @@
 import asyncio
 import shutil
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, TypeAlias
 
 import httpx2
 from sqlalchemy import select
+from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.channels.capabilities import capabilities_of
 from shared.config.settings import PlatformSettings
+from shared.health.alert_routes import read_route_problems
 from shared.health.backups import read_backup_problems
 from shared.health.bank_feeds import read_feed_problems
+from shared.health.invoice_fees import read_invoice_fees
 from shared.health.models import read_model_problems
 from shared.health.problems import Problem, ProblemKind, Severity
 from shared.health.restores import read_restore_problems
+from shared.health.service_failures import read_service_problems
 from shared.health.standby import standby_problems
+from shared.health.waha_age import WahaAge
+from shared.health.waiting import prefer_named_causes, read_waiting_problems
 from shared.kernel.ids import TenantId
-from shared.messaging.heartbeats import WORKERS, stalled_workers
+from shared.messaging.heartbeats import WORKERS, read_beat_ages, stalled_among
 from shared.messaging.port import Queue
-from shared.messaging.status import QueueStatus, queue_status
+from shared.messaging.status import QueueStatus, read_queue_status
 from shared.persistence.database import Database, SystemRole, database_now, system_transaction
 from shared.persistence.tables import channels, tenants
 from shared.security.outbound import open_client
 from shared.standby.watch import read_state
 from shared.version import RELEASE_DATE, VERSION
 
+_ShopReader: TypeAlias = Callable[
+    [AsyncConnection, datetime], Awaitable[Iterable[tuple[TenantId, Problem]]]
+]
+
+_SHOP_READERS: Final[Sequence[_ShopReader]] = (
+    read_waiting_problems,
+    read_service_problems,
+    read_invoice_fees,
+)
+"""Each finds its problems in all active shops, with one query under the sweeper role."""
 _REPLY_TASKS: Final = ("inbox.", "conversation.turn", "send")
 _MAX_REPLY_WAIT: Final = timedelta(minutes=3)
 _MAX_TASK_WAIT: Final = timedelta(minutes=30)
@@ -60,6 +76,8 @@ class Health:
     restores: Mapping[TenantId, Problem] = field(default_factory=dict)
     models: Mapping[TenantId, Sequence[Problem]] = field(default_factory=dict)
     feeds: Mapping[TenantId, Problem] = field(default_factory=dict)
+    others: Mapping[TenantId, Sequence[Problem]] = field(default_factory=dict)
+    """Each shop's remaining problems."""
 
     def of_shop(self, numbers: Sequence[Any], tenant_id: TenantId) -> list[Problem]:
         """Return the problems of the shop with these channel rows, worst first.
@@ -68,8 +86,7 @@ class Health:
         """
         is_live = any(map(is_linked, numbers))
         lowest = Severity.ADVICE if is_live else Severity.WARNING
-        found = [*self._of(numbers), *self.models.get(tenant_id, ())]
-        found += [own[tenant_id] for own in (self.restores, self.feeds) if tenant_id in own]
+        found = prefer_named_causes([*self._of(numbers), *self._own(tenant_id)])
         if _are_all_assisted(numbers):
             found = [replace(problem, is_assisted=True) for problem in found]
         problems = (p for p in found if p.is_for_shops and p.kind.severity >= lowest)
@@ -78,8 +95,12 @@ class Health:
     def of_all_shops(self) -> list[Problem]:
         """Return every problem, for the operator."""
         numbers = [each for own in self.numbers.values() for each in own]
-        models = [each for own in self.models.values() for each in own]
-        return [*self._of(numbers), *self.restores.values(), *models, *self.feeds.values()]
+        shops = dict.fromkeys([*self.restores, *self.models, *self.feeds, *self.others])
+        return [*self._of(numbers), *(problem for shop in shops for problem in self._own(shop))]
+
+    def _own(self, tenant_id: TenantId) -> list[Problem]:
+        found = [own[tenant_id] for own in (self.restores, self.feeds) if tenant_id in own]
+        return [*found, *self.models.get(tenant_id, ()), *self.others.get(tenant_id, ())]
 
     def _of(self, numbers: Sequence[Any]) -> list[Problem]:
         # The numbers of a dead server are one problem, not one each.
@@ -92,38 +113,79 @@ class Health:
 
 
 async def read_health(
-    database: Database, folder: Path | None, settings: PlatformSettings | None = None
+    database: Database,
+    folder: Path | None,
+    settings: PlatformSettings | None = None,
+    *,
+    waha_age: WahaAge | None = None,
 ) -> Health:
     """Check the installation, and the disk that holds ``folder``. Raises `DatabaseUnavailable`."""
     if standby := standby_problems(await read_state(database)):
         return Health(standby)
 
-    numbers = defaultdict(list)
+    others = defaultdict(list)
     async with system_transaction(database, SystemRole.SWEEPER) as connection:
         now = await database_now(connection)
         backup_problems = await read_backup_problems(connection, now)
         restores = await read_restore_problems(connection)
         feeds = await read_feed_problems(connection)
         models = await read_model_problems(connection, now.date())
-        for row in await connection.execute(_NUMBERS):
-            numbers[row.tenant_id].append(row)
+        numbers = await read_numbers(connection)
+        for tenant_id, problem in await _route_problems(connection, numbers, settings):
+            others[tenant_id].append(problem)
+        for read in _SHOP_READERS:
+            for tenant_id, problem in await read(connection, now):
+                others[tenant_id].append(problem)
+
+    async with system_transaction(database, SystemRole.OPERATOR) as connection:
+        beat_ages = await read_beat_ages(connection)
+        queues = await read_queue_status(connection)
+
     problems = [
-        *worker_problems(await stalled_workers(database), await queue_status(database)),
+        *worker_problems(stalled_among(beat_ages), queues),
         *await asyncio.to_thread(_disk_problems, folder),
         *backup_problems,
     ]
+    waha = await _find_dead_waha(settings, numbers.values()) if settings else None
     if now.date() - RELEASE_DATE > _MAX_RELEASE_AGE:
         problems.append(Problem(ProblemKind.OLD_RELEASE, detail=f"{VERSION} is of {RELEASE_DATE}"))
-    waha = await _find_dead_waha(settings, numbers.values()) if settings else None
-    stalled = await stalled_workers(database, with_grace=False)
+    elif settings and waha_age and not waha and _uses_waha(settings, numbers.values()):
+        problems += await waha_age.problems(settings, now)
+    stalled = stalled_among(beat_ages, with_grace=False)
     return Health(
-        problems, dict(numbers), stalled, waha, restores=restores, models=models, feeds=feeds
+        problems,
+        numbers,
+        stalled,
+        waha,
+        restores=restores,
+        models=models,
+        feeds=feeds,
+        others=dict(others),
     )
+
+
+async def read_numbers(connection: AsyncConnection) -> dict[TenantId, list[Any]]:
+    """Return the active channel rows of each active shop."""
+    numbers = defaultdict(list)
+    for row in await connection.execute(_NUMBERS):
+        numbers[row.tenant_id].append(row)
+    return dict(numbers)
+
+
+async def _route_problems(
+    connection: AsyncConnection,
+    numbers: Mapping[TenantId, Sequence[Any]],
+    settings: PlatformSettings | None,
+) -> list[tuple[TenantId, Problem]]:
+    live = [shop for shop, own in numbers.items() if any(map(is_linked, own))]
+    if settings is None or not live:
+        return []
+    return await read_route_problems(connection, live, sends_email=bool(settings.email.smtp_host))
 
 
 async def _find_dead_waha(settings: PlatformSettings, shops: Iterable[Sequence[Any]]) -> str | None:
     url = settings.waha.waha_server_url
-    if not any(uses_server(numbers, url) for numbers in shops):
+    if not _uses_waha(settings, shops):
         return None
     async with open_client(settings.outbound_hosts, timeout=_PING_TIMEOUT) as client:
         for _ in range(2):  # one slow answer is no outage
@@ -131,6 +193,10 @@ async def _find_dead_waha(settings: PlatformSettings, shops: Iterable[Sequence[A
                 if not (await client.get(f"{url}/ping")).is_server_error:
                     return None
     return url
+
+
+def _uses_waha(settings: PlatformSettings, shops: Iterable[Sequence[Any]]) -> bool:
+    return any(uses_server(numbers, settings.waha.waha_server_url) for numbers in shops)
 
 
 def uses_server(numbers: Sequence[Any], url: str | None) -> bool:

@@ -36,6 +36,7 @@ _ENGLISH: Final = ModelTexts(
         ModelFault.KEY_REJECTED: "The key of the AI model {name} is rejected",
         ModelFault.GONE: "The AI model {name} is not available",
         ModelFault.BUDGET_SPENT: "The AI's budget for today is spent",
+        ModelFault.UNREACHABLE: "The provider of the AI model {name} does not answer",
     },
     remedies={
         ModelFault.NO_CREDIT: "Top up on the provider's site. Within five minutes the AI"
@@ -44,6 +45,8 @@ _ENGLISH: Final = ModelTexts(
         " AI assistant page.",
         ModelFault.BUDGET_SPENT: "Raise the daily budget on the AI assistant page, or wait"
         " until midnight.",
+        ModelFault.UNREACHABLE: "The AI uses it again as soon as it is back. If this stays,"
+        " choose another provider on the AI assistant page.",
     },
     ask_operator="This key belongs to whoever runs the server: ask them to mend it. Or enter"
     " a key of your own on the AI assistant page.",
@@ -64,6 +67,7 @@ _INDONESIAN: Final = ModelTexts(
         ModelFault.KEY_REJECTED: "Kunci model AI {name} ditolak",
         ModelFault.GONE: "Model AI {name} tidak tersedia",
         ModelFault.BUDGET_SPENT: "Anggaran AI hari ini habis",
+        ModelFault.UNREACHABLE: "Penyedia model AI {name} tidak menjawab",
     },
     remedies={
         ModelFault.NO_CREDIT: "Isi saldo di situs penyedianya. Dalam lima menit AI membalas"
@@ -72,6 +76,8 @@ _INDONESIAN: Final = ModelTexts(
         " halaman Asisten AI.",
         ModelFault.BUDGET_SPENT: "Naikkan anggaran harian di halaman Asisten AI, atau tunggu"
         " sampai tengah malam.",
+        ModelFault.UNREACHABLE: "AI memakainya lagi begitu pulih. Kalau tetap begini, pilih"
+        " penyedia lain di halaman Asisten AI.",
     },
     ask_operator="Kunci ini milik pengelola server: minta dia memperbaikinya. Atau masukkan"
     " kunci Anda sendiri di halaman Asisten AI.",

@@ -10,18 +10,20 @@ from sqlalchemy import Row, func, select, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.health.model_texts import ModelTexts, texts_in
-from shared.health.problems import ModelFault, ModelRole, Problem, ProblemKind, Wording
+from shared.health.problems import ModelFault, ModelRole, Problem, ProblemKind, Severity, Wording
 from shared.kernel.ids import TenantId
 from shared.persistence.tables import model_health, tenants
 
 RETIREMENT_ADVICE: Final = timedelta(days=90)
 """How long before its retirement a model is first reported."""
 _RETIREMENT_WARNING: Final = timedelta(days=14)
+_KEY_FAULTS: Final = (ModelFault.NO_CREDIT, ModelFault.KEY_REJECTED)
+_MAY_HAVE_FAULT: Final = model_health.c.fault.is_not(None) | model_health.c.is_unreachable
 _NOTABLE: Final = (
     select(model_health, tenants.c.slug)
     .join(tenants, tenants.c.id == model_health.c.tenant_id)
     .where(tenants.c.status == "active")
-    .where(model_health.c.fault.is_not(None) | model_health.c.retires_on.is_not(None))
+    .where(_MAY_HAVE_FAULT | model_health.c.retires_on.is_not(None))
 )
 
 
@@ -37,14 +39,14 @@ class ModelFailure(Problem):
     def _usual_wording(self, language: str) -> Wording:
         texts = texts_in(language)
         title = texts.faults[self.fault].format(name=self.name)
-        is_outage = self.kind is ProblemKind.MODEL_OUTAGE
+        is_outage = self.kind.severity is Severity.OUTAGE
         effect = texts.outage if is_outage else texts.stand_ins[self.role]
         return Wording(title, effect, self._action(texts))
 
     def _action(self, texts: ModelTexts) -> str:
         if self.fault is ModelFault.GONE:
             return texts.replacement(self.successor)
-        if self.is_platform_model and self.fault is not ModelFault.BUDGET_SPENT:
+        if self.is_platform_model and self.fault in _KEY_FAULTS:
             return texts.ask_operator
         return texts.remedies[self.fault]
 
@@ -79,20 +81,38 @@ async def read_model_problems(
 
 async def request_model_check(connection: AsyncConnection, tenant_id: TenantId) -> None:
     """Have the shop's failing models probed at once."""
-    failing = update(model_health).filter_by(tenant_id=tenant_id)
-    failing = failing.where(model_health.c.fault.is_not(None))
+    failing = update(model_health).filter_by(tenant_id=tenant_id).where(_MAY_HAVE_FAULT)
     await connection.execute(failing.values(check_at=func.platform_now()))
+
+
+def fault_columns(fault: ModelFault | None) -> dict[str, Any]:
+    """Return the columns that store a fault. 0.5.0 cannot read ``unreachable`` in ``fault``."""
+    is_unreachable = fault is ModelFault.UNREACHABLE
+    return {"fault": None if is_unreachable else fault, "is_unreachable": is_unreachable}
+
+
+def stored_fault(row: Row[Any]) -> ModelFault | None:
+    """Return a row's fault. After a rollback, a recovery clears only ``is_suspect``."""
+    if row.fault is not None:
+        return ModelFault(row.fault)
+    return ModelFault.UNREACHABLE if row.is_unreachable and row.is_suspect else None
+
+
+def _failure_kind(fault: ModelFault, *, is_outage: bool) -> ProblemKind:
+    if fault is ModelFault.UNREACHABLE:
+        return ProblemKind.MODEL_UNREACHABLE if is_outage else ProblemKind.MODEL_BYPASSED
+    return ProblemKind.MODEL_OUTAGE if is_outage else ProblemKind.MODEL_FAILING
 
 
 def _problems_of(row: Row[Any], today: date) -> Iterator[Problem]:
     owner = "the platform's" if row.is_platform_model else "its own"
     subject = f"the shop {row.slug}, on {owner} configuration"
-    if row.fault is not None:
+    if fault := stored_fault(row):
         yield ModelFailure(
-            ProblemKind.MODEL_OUTAGE if row.is_outage else ProblemKind.MODEL_FAILING,
+            _failure_kind(fault, is_outage=row.is_outage),
             row.model,
             f"{subject}, since {row.failing_since:%Y-%m-%d %H:%M} UTC",
-            fault=ModelFault(row.fault),
+            fault=fault,
             role=ModelRole(row.role),
             is_platform_model=row.is_platform_model,
             successor=row.successor,

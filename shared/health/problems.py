@@ -23,8 +23,13 @@ class ProblemKind(StrEnum):
     NUMBER_DISCONNECTED = auto()
     NUMBER_UNPAID = auto()
     NUMBER_RESTRICTED = auto()
+    SERVICE_OUTAGE = auto()
     MODEL_OUTAGE = auto()
+    MODEL_UNREACHABLE = auto()
+    CUSTOMERS_WAITING = auto()
     MODEL_FAILING = auto()
+    MODEL_BYPASSED = auto()
+    SERVICE_FAILING = auto()
     MODEL_RETIRING = auto()
     DISK_LOW = auto()
     RESTORE_UNREVIEWED = auto()
@@ -33,12 +38,18 @@ class ProblemKind(StrEnum):
     FEED_WITHOUT_ACCOUNT = auto()
     FEED_STOPPED = auto()
     FEED_BAD_SIGNATURE = auto()
+    FEED_UNREADABLE_LINE = auto()
     BACKUP_FAILED = auto()
     COPY_FAILED = auto()
+    COPY_RETRYING = auto()
     MEDIA_MISSING = auto()
     TASKS_STALLED = auto()
+    XENDIT_INVOICES = auto()
+    XENDIT_FALLBACK = auto()
+    NO_ALERT_ROUTE = auto()
     NO_COPY = auto()
     OLD_RELEASE = auto()
+    OLD_WAHA = auto()
     MODEL_OLD = auto()
 
     @property
@@ -51,8 +62,17 @@ class ProblemKind(StrEnum):
         return self.startswith("model_")
 
     @property
+    def is_about_service(self) -> bool:
+        """Whether it is one of `shared.health.service_failures`, which has its wording."""
+        return self.startswith("service_")
+
+    @property
     def is_about_feed(self) -> bool:
         return self.startswith("feed_")
+
+    @property
+    def is_about_xendit(self) -> bool:
+        return self.startswith("xendit_")
 
     @property
     def severity(self) -> Severity:
@@ -60,14 +80,44 @@ class ProblemKind(StrEnum):
             return Severity.OUTAGE
         return Severity.ADVICE if self in _ADVICE else Severity.WARNING
 
+    @property
+    def fails_doctor(self) -> bool:
+        """Whether it sets ``doctor``'s exit code. Scripts rely on that, so no new kind does."""
+        return self in _FAILING_DOCTOR
+
 
 _OUTAGES: Final = (
     ProblemKind.SERVER_REPLACED,
+    ProblemKind.SERVICE_OUTAGE,
     ProblemKind.REHEARSAL,
     ProblemKind.REPLIES_STALLED,
     ProblemKind.MODEL_OUTAGE,
+    ProblemKind.MODEL_UNREACHABLE,
+    ProblemKind.CUSTOMERS_WAITING,
 )
-_ADVICE: Final = (ProblemKind.NO_COPY, ProblemKind.OLD_RELEASE, ProblemKind.MODEL_OLD)
+_FAILING_DOCTOR: Final = (
+    ProblemKind.SERVER_REPLACED,
+    ProblemKind.REHEARSAL,
+    ProblemKind.REPLIES_STALLED,
+    ProblemKind.NUMBER_DISCONNECTED,
+    ProblemKind.NUMBER_UNPAID,
+    ProblemKind.NUMBER_RESTRICTED,
+    ProblemKind.MODEL_OUTAGE,
+    ProblemKind.MODEL_FAILING,
+    ProblemKind.BACKUP_FAILED,
+    ProblemKind.COPY_FAILED,
+    ProblemKind.MEDIA_MISSING,
+    ProblemKind.TASKS_STALLED,
+)
+_ADVICE: Final = (
+    ProblemKind.NO_ALERT_ROUTE,
+    ProblemKind.XENDIT_INVOICES,
+    ProblemKind.XENDIT_FALLBACK,
+    ProblemKind.OLD_WAHA,
+    ProblemKind.NO_COPY,
+    ProblemKind.OLD_RELEASE,
+    ProblemKind.MODEL_OLD,
+)
 
 
 class ModelRole(StrEnum):
@@ -76,12 +126,14 @@ class ModelRole(StrEnum):
 
 
 class ModelFault(StrEnum):
-    """Why a model cannot answer until someone acts."""
+    """Why a model cannot answer."""
 
     NO_CREDIT = auto()
     KEY_REJECTED = auto()
     GONE = auto()
     BUDGET_SPENT = auto()
+    UNREACHABLE = auto()
+    """Its provider refuses connections, hangs, errs or is too busy."""
 
 
 class Wording(NamedTuple):
@@ -100,6 +152,8 @@ class Problem:
     is_for_shops: bool = True
     is_assisted: bool = field(default=False, kw_only=True)
     """True if staff answer all of the shop's numbers on their phones."""
+    is_confirmed: bool = field(default=False, kw_only=True)
+    """True if it is only found after it has lasted, so that its alert need not wait."""
 
     def wording(self, language: str) -> Wording:
         wording = self._usual_wording(language)
@@ -116,7 +170,12 @@ class Problem:
 
 
 _STOP_PROPOSALS: Final = frozenset(
-    {ProblemKind.REPLIES_STALLED, ProblemKind.NUMBER_DISCONNECTED, ProblemKind.MODEL_OUTAGE}
+    {
+        ProblemKind.REPLIES_STALLED,
+        ProblemKind.NUMBER_DISCONNECTED,
+        ProblemKind.MODEL_OUTAGE,
+        ProblemKind.MODEL_UNREACHABLE,
+    }
 )
 _ASSISTED_EFFECTS: Final = {
     "en": "The AI reads no chats and proposes no sales. Go on replying from your phone.",
@@ -142,6 +201,9 @@ _ENGLISH: Final = {
     ProblemKind.NUMBER_RESTRICTED: Wording(
         "Meta reports a problem with {name}", "Messages may not reach customers.",
         "Open the number in Settings › WhatsApp to see the cause."),
+    ProblemKind.CUSTOMERS_WAITING: Wording(
+        "Customers have waited over five minutes", "The AI's replies have not reached them.",
+        "Reply in the inbox or from the shop's phone. If this stays, call a technician."),
     ProblemKind.DISK_LOW: Wording(
         "The server's disk is nearly full", "When it is full, the shop stops.",
         "Enlarge the disk on your hosting provider's site, or ask a technician to free space."),
@@ -152,7 +214,7 @@ _ENGLISH: Final = {
         "Moota no longer accepts your token", "Transfers may not confirm themselves.",
         "Create a new API token in Moota, and save it under Automatic transfer check."),
     ProblemKind.FEED_UNREACHABLE: Wording(
-        "Moota has not answered for over an hour", "Transfers may not confirm themselves.",
+        "Moota does not answer", "Transfers may not confirm themselves.",
         "Check payment proofs yourself for now. Missed transfers are fetched when Moota is back."),
     ProblemKind.FEED_WITHOUT_ACCOUNT: Wording(
         "Moota has none of your bank accounts", "Transfers do not confirm themselves.",
@@ -163,24 +225,44 @@ _ENGLISH: Final = {
     ProblemKind.FEED_BAD_SIGNATURE: Wording(
         "Moota's webhook has the wrong secret", "Transfers are noticed up to 5 minutes later.",
         "Open Automatic transfer check, enter the secret if it is asked for, and save again."),
+    ProblemKind.FEED_UNREADABLE_LINE: Wording(
+        "A line from Moota could not be read", "A transfer of the last days may be missing.",
+        "Upload this week's statement on the Bank page. This warning ends after four days."),
     ProblemKind.BACKUP_FAILED: Wording(
         "The daily backup failed", "New orders and chats have no backup.",
         "Restart the server on your hosting provider's site. If this stays, call a technician."),
     ProblemKind.COPY_FAILED: Wording(
         "The backup outside the server fails", "If the server is lost, so are the newest orders.",
         "Check your backup storage's bill, space and key. If this stays, call a technician."),
+    ProblemKind.COPY_RETRYING: Wording(
+        "An upload to the backup storage failed", "The newest orders are only on this server.",
+        "It is being retried. Check your backup storage's bill, space and key."),
     ProblemKind.MEDIA_MISSING: Wording(
         "The backup cannot find some photos and files", "They may not open, or not be sent.",
         "Ask a technician to bring them back. The copies from earlier backups are kept."),
     ProblemKind.TASKS_STALLED: Wording(
         "Background work is not running", "Imports, reminders and other jobs may be late.",
         "Restart the server on your hosting provider's site. If this stays, call a technician."),
+    ProblemKind.NO_ALERT_ROUTE: Wording(
+        "Nobody can be told of an outage",
+        "If the shop's number is disconnected, you get no alert.",
+        "Open Alerts on your phone. Turn them on for the device, and for a disconnected number."),
     ProblemKind.NO_COPY: Wording(
         "There is no backup outside the server yet", "If the server is lost, so is all your data.",
         "Ask a technician to connect backup storage (an S3 bucket)."),
     ProblemKind.OLD_RELEASE: Wording(
         "This version is over four months old", "WhatsApp can lock out old versions.",
         "Ask a technician to install the newest version."),
+    ProblemKind.OLD_WAHA: Wording(
+        "The WhatsApp connector (WAHA) is over four months old",
+        "WhatsApp can lock out old versions.", "Ask a technician to install the newest WAHA."),
+    ProblemKind.XENDIT_INVOICES: Wording(
+        "Payment links use Xendit's old API", "Xendit charges about US$250 a month for that.",
+        "Open Settings › Ways to pay, and choose Move to Xendit's current API."),
+    ProblemKind.XENDIT_FALLBACK: Wording(
+        "A payment link had to use Xendit's old API",
+        "Xendit charges about US$250 a month for that.",
+        "Ask Xendit about Payment Sessions for your account and currency, or use another account."),
 }  # fmt: skip
 _INDONESIAN: Final = {
     ProblemKind.SERVER_REPLACED: Wording(
@@ -202,6 +284,9 @@ _INDONESIAN: Final = {
     ProblemKind.NUMBER_RESTRICTED: Wording(
         "Meta melaporkan masalah pada {name}", "Pesan mungkin tidak sampai ke pelanggan.",
         "Buka nomornya di Pengaturan › WhatsApp untuk melihat sebabnya."),
+    ProblemKind.CUSTOMERS_WAITING: Wording(
+        "Pelanggan menunggu lebih dari lima menit", "Balasan AI belum sampai ke mereka.",
+        "Balas lewat halaman Chat atau HP toko. Kalau tetap begini, hubungi teknisi."),
     ProblemKind.DISK_LOW: Wording(
         "Disk server hampir penuh", "Kalau penuh, toko berhenti.",
         "Perbesar disk lewat situs penyedia hosting Anda, atau minta teknisi melonggarkannya."),
@@ -212,7 +297,7 @@ _INDONESIAN: Final = {
         "Moota menolak token Anda", "Transfer mungkin tidak terkonfirmasi sendiri.",
         "Buat API token baru di Moota, lalu simpan di Cek transfer otomatis."),
     ProblemKind.FEED_UNREACHABLE: Wording(
-        "Moota tidak menjawab lebih dari satu jam", "Transfer mungkin tidak terkonfirmasi sendiri.",
+        "Moota tidak menjawab", "Transfer mungkin tidak terkonfirmasi sendiri.",
         "Untuk sementara, cek bukti bayar sendiri. Mutasi yang terlewat diambil saat Moota pulih."),
     ProblemKind.FEED_WITHOUT_ACCOUNT: Wording(
         "Rekening bank Anda tidak ada di Moota", "Transfer tidak terkonfirmasi sendiri.",
@@ -223,22 +308,42 @@ _INDONESIAN: Final = {
     ProblemKind.FEED_BAD_SIGNATURE: Wording(
         "Secret webhook Moota salah", "Transfer diketahui paling lama 5 menit lebih lambat.",
         "Buka Cek transfer otomatis, isi secret-nya kalau diminta, lalu simpan lagi."),
+    ProblemKind.FEED_UNREADABLE_LINE: Wording(
+        "Ada mutasi dari Moota yang tidak terbaca", "Mungkin ada transfer yang terlewat.",
+        "Unggah mutasi minggu ini di halaman Bank. Peringatan ini hilang setelah empat hari."),
     ProblemKind.BACKUP_FAILED: Wording(
         "Backup harian gagal", "Pesanan dan chat baru belum punya backup.",
         "Restart server lewat situs penyedia hosting Anda. Kalau tetap begini, hubungi teknisi."),
     ProblemKind.COPY_FAILED: Wording(
         "Backup di luar server gagal", "Kalau server hilang, pesanan terbaru ikut hilang.",
         "Cek tagihan, ruang, dan kunci penyimpanan backup. Kalau tetap begini, hubungi teknisi."),
+    ProblemKind.COPY_RETRYING: Wording(
+        "Unggahan ke penyimpanan backup gagal", "Pesanan terbaru hanya ada di server ini.",
+        "Unggahan akan dicoba lagi. Cek tagihan, ruang, dan kunci penyimpanan backup."),
     ProblemKind.MEDIA_MISSING: Wording(
         "Backup tidak menemukan sebagian foto dan file", "File itu mungkin tidak bisa dibuka.",
         "Minta teknisi memulihkannya. Salinan dari backup sebelumnya tetap disimpan."),
     ProblemKind.TASKS_STALLED: Wording(
         "Pekerjaan latar tidak berjalan", "Impor, pengingat, dan tugas lain bisa terlambat.",
         "Restart server lewat situs penyedia hosting Anda. Kalau tetap begini, hubungi teknisi."),
+    ProblemKind.NO_ALERT_ROUTE: Wording(
+        "Belum ada yang bisa dikabari saat gangguan",
+        "Kalau nomor toko terputus, Anda tidak diberi tahu.",
+        "Buka Notifikasi saya di HP Anda. Aktifkan di perangkat itu, juga untuk nomor terputus."),
     ProblemKind.NO_COPY: Wording(
         "Belum ada backup di luar server", "Kalau server hilang, semua data Anda ikut hilang.",
         "Minta teknisi menyambungkan penyimpanan backup (bucket S3)."),
     ProblemKind.OLD_RELEASE: Wording(
         "Versi ini sudah lebih dari empat bulan", "WhatsApp bisa menolak versi lama.",
         "Minta teknisi memasang versi terbaru."),
+    ProblemKind.OLD_WAHA: Wording(
+        "Penghubung WhatsApp (WAHA) sudah lebih dari empat bulan",
+        "WhatsApp bisa menolak versi lama.", "Minta teknisi memasang WAHA terbaru."),
+    ProblemKind.XENDIT_INVOICES: Wording(
+        "Link pembayaran memakai API lama Xendit", "Biayanya sekitar Rp4,5 juta per bulan.",
+        "Buka Pengaturan › Cara bayar, lalu pilih Pindah ke API Xendit terbaru."),
+    ProblemKind.XENDIT_FALLBACK: Wording(
+        "Link pembayaran terpaksa memakai API lama Xendit",
+        "Biayanya sekitar Rp4,5 juta per bulan.",
+        "Tanyakan Payment Session untuk akun dan mata uang Anda ke Xendit, atau pakai akun lain."),
 }  # fmt: skip

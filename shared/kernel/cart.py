@@ -24,8 +24,9 @@ class CartItem:
     """The catalogue's retailer id."""
     name: str = ""
     quantity: int = 1
+    """In whole units. 0 if it is not a plain count: ``name`` then has it, as ``0,5 kg x Telur``."""
     options: tuple[str, ...] = ()
-    """Each as ``group: choice``."""
+    """Each as ``group: choice``, or with a count as ``2 x group: choice``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -30,3 +30,8 @@ class Money:
 
     def __mul__(self, quantity: int) -> "Money":
         return Money(self.amount * quantity, self.currency)
+
+
+def divide_half_up(dividend: int, divisor: int) -> int:
+    """Divide non-negative integers, rounding a half up."""
+    return (2 * dividend + divisor) // (2 * divisor)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import timedelta
 from functools import cache
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from obstore.exceptions import BaseError
@@ -33,6 +33,7 @@ _BAD_KEY = r"<Code>\w*(KeyTooLong|InvalidObjectName|InvalidResourceName|InvalidU
 """The error codes with which S3 and MinIO refuse a key."""
 _VIRTUAL_HOSTED = (".myqcloud.com", ".aliyuncs.com")
 """Tencent and Alibaba refuse a request that names the bucket in its path, not in its host."""
+_STATUS = re.compile(r"status code: (\d{3})")
 _CAUSES = {
     "RequestTimeTooSkewed": "This server's clock is wrong, so the bucket refuses its requests",
     "AuthorizationHeaderMalformed|InvalidRegion|PermanentRedirect|redirect without LOCATION": (
@@ -151,7 +152,7 @@ def describe_failure(error: Exception, prefix: str) -> str:
     text = str(error)
     causes = (cause for pattern, cause in _CAUSES.items() if re.search(pattern, text))
     cause = next(causes, "The bucket cannot be reached: check {prefix}_ENDPOINT")
-    status = re.findall(r"status code: (\d{3})", text)
+    status = _STATUS.findall(text)
     code = re.findall(r"<Code>([\w.]{1,64})</Code>", text)
     response = " ".join(status[:1] + code[:1])
     return cause.format(prefix=prefix) + (f" ({response})" if response else "")
@@ -181,4 +182,6 @@ def _bucket_errors() -> Iterator[None]:
     try:
         yield
     except (BaseError, OSError) as error:
-        raise BucketUnavailable(describe_failure(error, "MEDIA_S3")) from error
+        status = _STATUS.search(str(error))
+        data: dict[str, Any] = {"status": int(status[1])} if status else {}
+        raise BucketUnavailable(describe_failure(error, "MEDIA_S3"), **data) from error

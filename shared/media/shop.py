@@ -23,6 +23,12 @@ def is_own(tenant_id: UUID, path: str) -> bool:
     return _is_plain(path) and path.startswith(f"{tenant_id}/")
 
 
+def owner_of(path: str) -> UUID | None:
+    """Return the shop whose folder a path starts with."""
+    folder = _SHOP_FOLDER.match(path)
+    return UUID(folder[0]) if folder else None
+
+
 def is_public(path: str) -> bool:
     """Check whether a path may be served without authentication."""
     return _is_plain(path) and not is_private(path)

@@ -4,15 +4,21 @@ Replicas share a row, so one live replica is enough. Times are the server's ``no
 beats in real time, also when a test moves ``platform_now()``.
 """
 
+import asyncio
+from collections.abc import Mapping
 from datetime import timedelta
 from typing import Final
 
+import structlog
 from sqlalchemy import bindparam, func, select
 from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.messaging.port import Queue
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.tables import heartbeats
+
+log = structlog.get_logger()
 
 WORKERS: Final = {
     Queue.CRM_TASKS: "commerce-agent",
@@ -24,6 +30,10 @@ MAX_SILENCE: Final = timedelta(seconds=90)
 """Long enough for a restart, and short enough to report a stall within two minutes."""
 START_GRACE: Final = timedelta(minutes=3)
 """Time for the workers to follow the gateway after a reboot, an upgrade or a restore."""
+
+WEBHOOKS: Final = "webhooks"
+"""The row that a gateway renews for as long as it runs."""
+WEBHOOK_BEAT_INTERVAL: Final = timedelta(seconds=20)
 
 _GATEWAY: Final = "gateway"
 BEAT: Final = (
@@ -39,14 +49,34 @@ async def record_gateway_start(database: Database) -> None:
         await connection.execute(BEAT, {"service": _GATEWAY})
 
 
+async def beat_for_webhooks(database: Database) -> None:
+    """Renew the row `WEBHOOKS` until cancelled."""
+    while True:
+        try:
+            async with system_transaction(database, SystemRole.OPERATOR) as connection:
+                await connection.execute(BEAT, {"service": WEBHOOKS})
+        except Exception as error:  # noqa: BLE001 - missing beats count as downtime
+            log.warning("heartbeat_not_recorded", error=type(error).__name__)
+        await asyncio.sleep(WEBHOOK_BEAT_INTERVAL.total_seconds())
+
+
 async def stalled_workers(database: Database, *, with_grace: bool = True) -> list[str]:
     """Return the services of which no replica could take work for `MAX_SILENCE`, or ever.
 
     With ``with_grace``, none counts until `START_GRACE` after a gateway has started.
     """
-    query = select(heartbeats.c.service, func.now() - heartbeats.c.beat_at)
     async with system_transaction(database, SystemRole.OPERATOR) as connection:
-        ages: dict[str, timedelta] = dict((await connection.execute(query)).all())
+        return stalled_among(await read_beat_ages(connection), with_grace=with_grace)
+
+
+async def read_beat_ages(connection: AsyncConnection) -> dict[str, timedelta]:
+    """Return the time since each service's last beat. Needs the operator role."""
+    query = select(heartbeats.c.service, func.now() - heartbeats.c.beat_at)
+    return dict((await connection.execute(query)).all())
+
+
+def stalled_among(ages: Mapping[str, timedelta], *, with_grace: bool = True) -> list[str]:
+    """Return what `stalled_workers` does, from ages that were already read."""
     if with_grace and ages.get(_GATEWAY, timedelta(0)) < START_GRACE:
         return []
     return [name for name in WORKERS.values() if ages.get(name, MAX_SILENCE) >= MAX_SILENCE]

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from sqlalchemy import text
+from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.messaging.fair_pick import CLOCK, DUE
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -67,4 +68,9 @@ _STATUS = text(
 async def queue_status(database: Database) -> Sequence[QueueStatus]:
     """Return the counts for every kind that has tasks or dead letters."""
     async with system_transaction(database, SystemRole.OPERATOR) as connection:
-        return [QueueStatus(**row._mapping) for row in await connection.execute(_STATUS)]
+        return await read_queue_status(connection)
+
+
+async def read_queue_status(connection: AsyncConnection) -> Sequence[QueueStatus]:
+    """Return `queue_status` within a transaction of the operator role."""
+    return [QueueStatus(**row._mapping) for row in await connection.execute(_STATUS)]

@@ -1,8 +1,9 @@
 """Heartbeat files, whose age shows `/ready` and container health checks that a service is alive."""
 
 import asyncio
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+import fcntl
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, contextmanager, suppress
 from datetime import timedelta
 from pathlib import Path
 
@@ -24,14 +25,27 @@ async def heartbeat(run_dir: Path | None, service: str) -> AsyncIterator[None]:
         return
     run_dir.mkdir(parents=True, exist_ok=True)
     path = run_dir / f"{service}.heartbeat"
-    path.touch()
-    task = asyncio.create_task(_beat(path), name=f"heartbeat-{service}")
-    try:
-        yield
-    finally:
-        task.cancel()
-        await asyncio.gather(task, return_exceptions=True)
-        path.unlink(missing_ok=True)
+    with _shared_file(path):
+        task = asyncio.create_task(_beat(path), name=f"heartbeat-{service}")
+        try:
+            yield
+        finally:
+            task.cancel()
+            await asyncio.gather(task, return_exceptions=True)
+
+
+@contextmanager
+def _shared_file(path: Path) -> Iterator[None]:
+    """Touch a file, and remove it when the last process that uses it stops."""
+    with path.open("a") as file:
+        fcntl.flock(file, fcntl.LOCK_SH)
+        path.touch()
+        try:
+            yield
+        finally:
+            with suppress(BlockingIOError):
+                fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                path.unlink(missing_ok=True)
 
 
 def age(run_dir: Path, service: str) -> timedelta | None:

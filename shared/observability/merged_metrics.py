@@ -9,7 +9,7 @@ from prometheus_client.core import Metric
 from prometheus_client.parser import text_string_to_metric_families
 from prometheus_client.registry import Collector
 
-from shared.observability.metrics import SOCKET_SUFFIX, own_sockets, read_metrics
+from shared.observability.metrics import REPLICA_MARK, SOCKET_SUFFIX, own_sockets, read_metrics
 
 
 async def read_all(process: str, run_dir: Path | None) -> bytes:
@@ -30,14 +30,14 @@ async def read_all(process: str, run_dir: Path | None) -> bytes:
 def merge(told: Mapping[str, bytes]) -> bytes:
     """Merge metrics pages: list each family once and add a ``process`` label to every sample."""
     families: dict[str, Metric] = {}
-    for process, text in told.items():
+    for name, text in told.items():
+        labels = _labels(name)
         for family in text_string_to_metric_families(text.decode()):
             known = families.setdefault(
                 family.name, Metric(family.name, family.documentation, family.type)
             )
             known.samples += [
-                sample._replace(labels=sample.labels | {"process": process})
-                for sample in family.samples
+                sample._replace(labels=sample.labels | labels) for sample in family.samples
             ]
     return generate_latest(_Families(families.values()))
 
@@ -52,3 +52,8 @@ class _Families(Collector):
 
 def _name(socket: Path) -> str:
     return socket.name.removesuffix(SOCKET_SUFFIX)
+
+
+def _labels(name: str) -> dict[str, str]:
+    process, _, replica = name.partition(REPLICA_MARK)
+    return {"process": process, "replica": replica} if replica else {"process": process}

@@ -6,8 +6,10 @@ gateway merges.
 """
 
 import asyncio
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+import fcntl
+from collections.abc import AsyncIterator, Iterator
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager, suppress
+from itertools import count
 from pathlib import Path
 
 from prometheus_client import CONTENT_TYPE_LATEST, REGISTRY, generate_latest
@@ -20,33 +22,52 @@ _HEAD = (
 )
 _REQUEST_SECONDS = 5.0
 SOCKET_SUFFIX = ".metrics.sock"
+REPLICA_MARK = "@"
+"""Precedes the number in the name of a service's second or later process."""
 _own_sockets: set[Path] = set()  # process-wide, like the registry
 
 
 @asynccontextmanager
 async def serve_metrics(service: str, settings: ObservabilitySettings) -> AsyncIterator[None]:
     """Serve ``GET /metrics`` on the configured port and socket while the block runs."""
-    servers: list[asyncio.Server] = []
-    socket_path = None
-    try:
+    async with AsyncExitStack() as stack:
         if settings.metrics_port is not None:
-            servers.append(
-                await asyncio.start_server(_handle_scrape, "0.0.0.0", settings.metrics_port)  # noqa: S104
-            )
+            server = await asyncio.start_server(_handle_scrape, "0.0.0.0", settings.metrics_port)  # noqa: S104
+            await stack.enter_async_context(server)
         if settings.run_dir is not None:
-            settings.run_dir.mkdir(parents=True, exist_ok=True)
-            socket_path = settings.run_dir / f"{service}{SOCKET_SUFFIX}"
-            socket_path.unlink(missing_ok=True)
-            servers.append(await asyncio.start_unix_server(_handle_scrape, socket_path))
-            _own_sockets.add(socket_path)
+            path = stack.enter_context(_own_socket(settings.run_dir, service))
+            server = await asyncio.start_unix_server(_handle_scrape, path)
+            await stack.enter_async_context(server)
         yield
-    finally:
-        for server in servers:
-            server.close()
-            await server.wait_closed()
-        if socket_path is not None:
-            _own_sockets.discard(socket_path)
-            socket_path.unlink(missing_ok=True)
+
+
+@contextmanager
+def _own_socket(run_dir: Path, service: str) -> Iterator[Path]:
+    """Reserve the path of this process's socket."""
+    run_dir.mkdir(parents=True, exist_ok=True)
+    with _free_name(run_dir, service) as name:
+        path = run_dir / f"{name}{SOCKET_SUFFIX}"
+        path.unlink(missing_ok=True)
+        _own_sockets.add(path)
+        try:
+            yield path
+        finally:
+            _own_sockets.discard(path)
+            path.unlink(missing_ok=True)
+
+
+@contextmanager
+def _free_name(run_dir: Path, service: str) -> Iterator[str]:
+    """Lock the lowest free replica's name. A process id would add time series at each restart."""
+    for replica in count(1):
+        name = service if replica == 1 else f"{service}{REPLICA_MARK}{replica}"
+        with (run_dir / f"{name}.metrics.lock").open("a") as lock:
+            try:
+                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            except BlockingIOError:
+                continue
+            yield name
+            return
 
 
 async def _handle_scrape(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

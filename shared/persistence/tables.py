@@ -132,6 +132,9 @@ channels = Table(
     Column("ai_mode", Text),
     Column("allows_demo_model", Boolean, nullable=False, server_default=text("false")),
     Column("awaits_private_contacts", Boolean, nullable=False, server_default=text("false")),
+    timestamp_column("heard_until"),
+    timestamp_column("reconnected_at"),
+    timestamp_column("history_grew_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
@@ -268,11 +271,28 @@ model_health = Table(
     timestamp_column("recovered_at"),
     Column("is_outage", Boolean, nullable=False, server_default=text("false")),
     Column("is_suspect", Boolean, nullable=False, server_default=text("false")),
+    Column("is_unreachable", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("check_at", now=True),
     PrimaryKeyConstraint("tenant_id", "role"),
     belongs_to("tenants", ondelete="CASCADE"),
 )
 """The state of each shop's chat model and checking model. The commerce agent writes it."""
+
+service_failures = Table(
+    "service_failures",
+    metadata,
+    tenant_id(),
+    Column("service", Text, nullable=False),
+    Column("subject_id", UUID, nullable=False),
+    Column("is_minor", Boolean, nullable=False),
+    Column("name", Text, nullable=False),
+    Column("cause", Text, nullable=False),
+    timestamp_column("failing_since", now=True),
+    timestamp_column("expires_at", required=True),
+    PrimaryKeyConstraint("tenant_id", "service", "subject_id", "is_minor"),
+    belongs_to("tenants", ondelete="CASCADE"),
+)
+"""The outside services whose last call failed. The subject is the shop, if it has only one."""
 
 bank_feeds = Table(
     "bank_feeds",
@@ -368,6 +388,8 @@ sends = Table(
     Column("is_generated", Boolean, nullable=False, server_default=text("false")),
     Column("failed_ids", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     Column("question", JSONB(none_as_null=True)),
+    Column("notice", JSONB(none_as_null=True)),
+    timestamp_column("checked_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("channels", "channel_id"),
     UniqueConstraint("tenant_id", "conversation_id", "seq"),
@@ -409,6 +431,8 @@ This table and the SQL function ``claim_send`` are the contract between the comm
 which inserts rows, and the messenger, which sends them. ``slot_at`` is the message's time slot
 under its number's rate limit. From ``quiet_from`` on, quiet hours forbid claiming it.
 ``failed_ids`` are the WhatsApp ids of earlier attempts, which were accepted and then failed.
+``notice`` is what an order's notice was made from, and ``checked_at`` when it was last found true.
+``released_by`` exempts a message from the claim's limit of an hour.
 """
 
 simulator_customers = Table(
@@ -477,6 +501,8 @@ jobs = Table(
     Column("context", JSONB, nullable=False, server_default=text("'{}'")),
     Column("variables", JSONB, nullable=False, server_default=text("'{}'")),
     Column("needs_moderation", Boolean, nullable=False, server_default=text("false")),
+    Column("agent_config_name", Text),
+    Column("fallback_on_error", Boolean, nullable=False, server_default=text("false")),
     Column("stream", Boolean, nullable=False, server_default=text("false")),
     Column("priority", SmallInteger, nullable=False, server_default="0"),
     Column("metadata", JSONB, nullable=False, server_default=text("'{}'")),
@@ -506,6 +532,7 @@ jobs = Table(
     Index("ix_jobs_recent", "tenant_id", text("created_at DESC"), text("id DESC")),
     Index("ix_jobs_status_recent", "tenant_id", "status", text("created_at DESC"), text("id DESC")),
     lookup_index("ix_jobs_batch", "batch_id"),
+    lookup_index("ix_jobs_retry_of", "retry_of"),
     Index(
         "ix_jobs_open",
         "status",

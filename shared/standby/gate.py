@@ -7,6 +7,7 @@ that watches no database is live.
 import asyncio
 from collections.abc import Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 from enum import StrEnum, auto
 
 from shared.kernel.errors import Unavailable
@@ -55,6 +56,7 @@ class Gate:
 
 _gates: list[Gate] = []
 """One for each service of the process."""
+_is_exempt: ContextVar[bool] = ContextVar("is_exempt_from_standby", default=False)
 
 
 def current_state() -> InstallationState:
@@ -68,6 +70,16 @@ def is_on_standby() -> bool:
     return current_state() is not InstallationState.LIVE
 
 
+@contextmanager
+def despite_standby() -> Iterator[None]:
+    """Open the gate for this task and those that it starts. Only the last alert may use it."""
+    token = _is_exempt.set(True)
+    try:
+        yield
+    finally:
+        _is_exempt.reset(token)
+
+
 async def require_live() -> None:
     """Wait until the state is known. Call it before anything leaves the process.
 
@@ -76,5 +88,5 @@ async def require_live() -> None:
     """
     for gate in tuple(_gates):
         await gate.until(*InstallationState)
-    if is_on_standby():
+    if is_on_standby() and not _is_exempt.get():
         raise OnStandby

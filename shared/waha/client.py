@@ -8,7 +8,7 @@ import asyncio
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from typing import Any
 from urllib.parse import quote
 
@@ -82,6 +82,13 @@ class ServerVersion:
         """True for a free edition that lacks features. The paid one always had them."""
         numbers = tuple(int(part) for part in re.findall(r"[0-9]{1,9}", self.version))
         return self.tier == "CORE" and () < numbers < FIRST_COMPLETE_VERSION
+
+    def age_in_months(self, today: date) -> int | None:
+        """Count from the year and month that a version such as 2026.10.1 begins with."""
+        found = re.match(r"([0-9]{4})\.([0-9]{1,2})\.", self.version)
+        if found is None:
+            return None
+        return (today.year - int(found[1])) * 12 + today.month - int(found[2])
 
 
 @dataclass(frozen=True, slots=True)

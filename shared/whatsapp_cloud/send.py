@@ -67,6 +67,14 @@ class CloudSender:
             body["typing_indicator"] = {"type": "text"}
         await self._post("messages", json=body)
 
+    async def ping(self) -> None:
+        """Raise `NotSent` if Meta fails in a way that would leave a send's outcome unknown."""
+        try:
+            await self.graph.request("GET", self.graph.account.phone_number_id)
+        except (MetaRefused, MetaUnavailable) as error:
+            if error.failure.remedy is Remedy.UNKNOWN:
+                raise NotSent(error.failure.detail, reason=error.failure.reason) from error
+
     async def upload(self, data: bytes, mimetype: str, filename: str) -> str:
         """Upload a file and return its media id. An upload alone reaches no customer."""
         form = _PRODUCT | {"type": mimetype}

@@ -7,6 +7,7 @@ from jinja2 import Environment, nodes
 TEMPLATES = Path(__file__).parents[2] / "services/gateway/src/gateway/interface/templates/console"
 WITHOUT_VERSION = {
     # These only add a record.
+    "customers/opening_balance.html": 1,
     "inbox/_correction.html": 1,
     "knowledge/entries.html": 3,
     "money/bank/expense.html": 1,
@@ -26,6 +27,8 @@ WITHOUT_VERSION = {
     # These start empty, and change only what is filled in. `shown` finds newer values.
     "products/bulk.html": 1,
     "products/quick.html": 1,
+    # This saves a single answer, and then changes products in several transactions.
+    "stock/low.html": 1,
 }
 """The number of forms in each template that save, but write back no stored value."""
 

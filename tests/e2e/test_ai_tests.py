@@ -68,6 +68,19 @@ async def test_the_starters_pass_in_a_paused_shop_and_leave_only_their_cost(stac
     assert calls == len(llm.requests) + len(llm.checks)
 
 
+async def test_the_judge_reads_an_order_in_whole_units(stack, llm):
+    llm.rule = seller
+    shop = await stack.a_shop("kopi", llm=llm, products=PRODUCTS)
+    weigh = "UPDATE variants SET unit = 'kg', steps_per_unit = 4 WHERE tenant_id = $1"
+    await stack.database.execute(weigh, shop.id)
+    await only_tests(shop, {"messages": ORDER["messages"], "expectation": "Memesan 1 kg"})
+
+    await run_tests(shop)
+
+    [judging] = filter(is_judging, llm.requests)
+    assert '"lines":{"KS":1}' in judging.last_user_text
+
+
 async def test_every_tool_that_writes_stays_inside_the_run(stack, llm):
     calls = (
         ("label_conversation", {"labels": ["Baru"]}),

@@ -26,6 +26,11 @@ _IS_IDLE = """
                        WHERE kind <> 'channel.repair'
                          AND available_at < platform_now() + interval '2 seconds')
 """
+_READ_HISTORY = """
+    INSERT INTO queue_messages AS q (id, tenant_id, queue, kind, key)
+    SELECT gen_random_uuid(), tenant_id, 'crm_tasks', 'channel.repair', id FROM channels
+    ON CONFLICT (tenant_id, queue, kind, key) DO UPDATE SET generation = q.generation + 1
+"""
 
 
 class Day:
@@ -49,6 +54,14 @@ class Day:
         self.ahead += seconds
         await self.db.jump(self.ahead)
         return await self.news()
+
+    async def catch_up(self):
+        """Let half an hour pass, after which the number has heard everything."""
+        await until(lambda: self.db.fetchval("SELECT count(reconnected_at) FROM channels"))
+        news = await self.later(HOUR / 2)
+        await self.db.execute(_READ_HISTORY)  # the sweeps run in real time
+        await until(lambda: self.db.fetchval("SELECT count(heard_until) = 0 FROM channels"))
+        return news | await self.news()
 
     async def write(self, *, in_history=False, **texts):
         for name, text in texts.items():
@@ -110,6 +123,10 @@ async def open_shop(stack, waha):
     account = {"bank": "BCA", "number": "1234567890", "holder": "Sari"}
     methods = {"methods": ["bank_transfer", "cod"], "bank_accounts": [account]}
     await shop.call("PUT", "/payment-methods", methods)
+
+    # A restore holds only a linked number back, and the first sweep may come after the backup.
+    await stack.database.execute(_READ_HISTORY)
+    await until(lambda: stack.database.fetchval("SELECT bool_or(state = 'working') FROM channels"))
     return Day(shop, waha)
 
 
@@ -157,7 +174,7 @@ async def test_no_customer_gets_a_false_message(embedded_postgres, bucket, waha,
         await until(lambda: new.database.fetchval("SELECT bool_or(opted_out) FROM customers"))
 
         # every deadline passes, and a broadcast is started
-        assert await day.later(HOUR / 2) == {}
+        assert await day.catch_up() == {}
         assert await day.later(40 * DAY) == {}
         draft = {"name": "Promo", "channel_id": day.shop.channel_id, "text": "Diskon gajian!"}
         broadcast = f"/broadcasts/{(await day.shop.call('POST', '/broadcasts', draft))['id']}"

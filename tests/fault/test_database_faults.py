@@ -36,6 +36,7 @@ from tests.support.faults.live_platform import (
 )
 from tests.support.faults.whole_path import WholePath, open_path
 from tests.support.gateway.app import is_problem
+from tests.support.gateway.jobs import ASKED
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.stack import a_product
@@ -79,7 +80,9 @@ async def opened_path(
 async def path(opened_path: WholePath, proxy: FaultProxy) -> WholePath:
     """The whole path by way of the proxy, over connections that have seen no statement yet."""
     proxy.pass_through()
-    await opened_path.db.execute("DELETE FROM idempotency_keys; DELETE FROM api_keys")
+    await opened_path.db.execute(
+        "DELETE FROM idempotency_keys; DELETE FROM api_keys; DELETE FROM jobs"
+    )
     await opened_path.begin_anew()
     proxy.reset()
     return opened_path
@@ -182,6 +185,27 @@ async def test_row_11_a_request_whose_commit_is_unclear_says_so_and_is_not_done_
     await path.jump(61)
     is_problem(await request(), 409, "outcome_unknown")
     assert await path.count("products") == (1 if when == "after COMMIT" else 0)
+
+
+@pytest.mark.parametrize("when", BREAKS)
+async def test_a_job_whose_connection_broke_is_created_once_by_repeating_its_key(
+    when: str, path: WholePath, proxy: FaultProxy
+) -> None:
+    await path.db.execute(
+        "INSERT INTO llm_configs (id, name, provider, model)"
+        " VALUES (gen_random_uuid(), 'offline', 'offline', 'offline')"
+    )
+    headers = await an_api_key(path.db, path.shop.id) | {"idempotency-key": "satu"}
+    request = partial(path.http.post, "/v1/jobs", json=ASKED, headers=headers)
+
+    cut(proxy, b"INSERT INTO jobs", when)
+    is_problem(await request(), 503, "database_unavailable")
+    again = await request()
+
+    assert again.status_code == 202
+    assert ("idempotency-replayed" in again.headers) == (when == "after COMMIT")
+    [job] = await path.db.fetch("SELECT id FROM jobs WHERE tenant_id = $1", path.shop.id)
+    assert str(job["id"]) == again.json()["job_id"]
 
 
 # -- 10: restart ----------------------------------------------------------------------------------

@@ -21,7 +21,7 @@ from shared.messaging.consume import MAX_ATTEMPTS
 from shared.waha.parsing import parse_event
 from tests.support.fakes.fake_llm import FakeLlm, Say
 from tests.support.fakes.fake_waha import FakeWaha
-from tests.support.faults.crash_scenarios import posts_once
+from tests.support.faults.crash_scenarios import repeat_until_accepted
 from tests.support.servers.fork_server import SERVICES, ForkedService, spawn
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import PostgresForTests
@@ -112,12 +112,7 @@ class Outside:
             }
             return await self._post("/v1/jobs", body, headers)
 
-        async def shown() -> object:
-            return await self._shop.stack.database.fetchval(
-                "SELECT count(*) FROM jobs WHERE prompt = $1", f"Soal {number}"
-            )
-
-        await posts_once(post, shown)
+        await repeat_until_accepted(post)
 
     async def _post(self, path: str, body: bytes, headers: Mapping[str, str]) -> int:
         with suppress(httpx2.TransportError):

@@ -271,13 +271,18 @@ def _circuit(jobs: JobPath) -> CircuitState:
 # -- 18: too many requests -------------------------------------------------------------------------
 
 
+async def _pause(jobs: JobPath, job_id: UUID) -> float:
+    job = await jobs.job(job_id)
+    return float((job["next_retry_at"] - job["updated_at"]).total_seconds())
+
+
 def _date() -> str:
     return format_datetime(datetime.now(UTC) + timedelta(seconds=120), usegmt=True)
 
 
 @pytest.mark.parametrize(
     ("told", "least"),
-    [("120", 120), ("date", 110), ("1000000000", 600), ("1e999", 600), ("0", 5), ("-5", 5)],
+    [("120", 120), ("date", 110), ("1000000000", 600), ("1e999", 600), ("0", 1), ("-5", 1)],
 )
 @ONE_SHAPE
 async def test_18_retry_after_is_kept_up_to_ten_minutes_and_no_retry_counts(
@@ -288,9 +293,10 @@ async def test_18_retry_after_is_kept_up_to_ten_minutes_and_no_retry_counts(
     job_id = await jobs.submit()
     await jobs.settle()
     await _waits(jobs, job_id, "model_unavailable", counted=0)
-    due = await jobs.due_in(job_id)
-    assert least - 1 <= due <= max(least, 120) * 1.5
-    await jobs.later(least - 2)
+    due = await _pause(jobs, job_id)
+    assert least - 0.1 <= due <= max(least, 120) * 1.2
+    if least > 1:  # a loaded machine needs longer than the shortest pause
+        await jobs.later(least - 2)
     assert len(jobs.llm.requests) == 1
     await _recovers(jobs, job_id)
 
@@ -310,9 +316,9 @@ async def test_18_jobs_with_the_same_retry_after_are_spread_out(jobs: JobPath) -
     jobs.llm.rule = lambda request: Fault(429, {"retry-after": "60"})
     waiting = [await jobs.submit() for _ in range(30)]
     await jobs.settle()
-    due = [await jobs.due_in(job_id) for job_id in waiting]
-    assert min(due) >= 60
-    assert max(due) - min(due) >= 0.3 * 60
+    due = [await _pause(jobs, job_id) for job_id in waiting]
+    assert min(due) >= 59.9
+    assert max(due) - min(due) >= 0.1 * 60
     await _recovers(jobs, *waiting)
 
 

@@ -1,7 +1,8 @@
-"""A model that someone has to mend: the health problem, its end, and the return of the chats."""
+"""A model that cannot answer: the health problem, its end, and the return of the chats."""
 
 from datetime import date, timedelta
 from functools import partial
+from unittest.mock import Mock
 
 import pytest
 import pytest_asyncio
@@ -11,25 +12,28 @@ from commerce_agent.application.services.conversations.hand_over import hand_ove
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.domain.entities.conversation import HandOver
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
-from commerce_agent.domain.services.customer_texts.system import hand_over_line
+from commerce_agent.domain.services.customer_texts.system import hand_over_line, please_wait_line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
+from commerce_agent.infrastructure.llm import shop_models
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from llm_worker.infrastructure.llm.concurrency_limit import ModelAtCapacity, SpareCapacity
 from shared.health.checks import read_health
 from shared.health.models import ModelFailure
-from shared.health.problems import ModelFault, ModelRole, ProblemKind
+from shared.health.problems import ModelFault, ModelRole, ProblemKind, Severity
 from shared.kernel.ids import new_id
 from tests.support import rows
-from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Say
-from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Hang, Reset, Say
+from tests.support.fakes.fake_waha import FakeWaha, Status
 from tests.support.fakes.waha_webhooks import CUSTOMER
 from tests.support.faults.whole_path import a_model, open_path
 from tests.support.gateway.app import a_member
 
 ANSWER = "Siap Kak, ada yang bisa dibantu?"
 STAFF_WILL_ANSWER = hand_over_line("id")
+PLEASE_WAIT = please_wait_line("id")
 NO_CREDIT = Fault(429, message="You have no credits left", code="credit_balance_exhausted")
 TYPED, TAKEN, ASKED_FOR = (f"628123000060{number}@c.us" for number in range(3))
 
@@ -73,6 +77,12 @@ async def problems(path):
 
 async def faults(path):
     return [(problem.kind, problem.fault) for problem in await problems(path)]
+
+
+async def outages(path):
+    health = await read_health(path.work.database, None)
+    shown = health.of_shop(health.numbers[path.shop.id], path.shop.id)
+    return [problem.kind for problem in shown if problem.kind.severity is Severity.OUTAGE]
 
 
 async def ticket_statuses(path):
@@ -304,6 +314,127 @@ async def test_a_fallback_that_answers_makes_it_a_warning(path):
     assert await problems(path) == []
 
 
+@pytest.mark.parametrize("failure", [Fault(503), Reset(), Hang()], ids=["errs", "resets", "hangs"])
+async def test_an_unreachable_provider_is_one_named_outage_until_it_answers(
+    path, failure, monkeypatch
+):
+    respond(path, Fault(503))
+    await write(path)
+    await write(path, chat=TYPED)
+    path.llm.rule = lambda request: Fault(503) if request.tool_names else failure
+
+    with monkeypatch.context() as patch:
+        patch.setattr(shop_models, "_TIMEOUT", timedelta(seconds=0.3))
+        for seconds in (61, 300):
+            await sweep(path, after=seconds)
+            assert await outages(path) == [ProblemKind.MODEL_UNREACHABLE]
+    assert await path.db.fetchval("SELECT fault FROM model_health") is None  # for 0.5.0
+
+    respond(path, Say(ANSWER))
+    await path.db.execute("UPDATE model_health SET check_at = platform_now()")
+    await sweep(path)
+
+    assert await outages(path) == []
+    assert path.said() == path.said(TYPED) == [PLEASE_WAIT, ANSWER]
+    await assert_clean(path)
+
+
+async def test_a_short_failure_of_the_provider_is_no_problem_even_when_busy(path, monkeypatch):
+    no_spare_slot = ModelAtCapacity(retry_after=timedelta(seconds=1), circuit="busy")
+    monkeypatch.setattr(SpareCapacity, "slot", Mock(side_effect=no_spare_slot))
+    respond(path, Fault(503))
+    await write(path)
+    assert await problems(path) == []
+
+    respond(path, Say(ANSWER))
+    await sweep(path, after=61)
+    assert await problems(path) == []
+
+
+async def test_the_ai_answers_after_hours_without_its_provider(path):
+    respond(path, Fault(503))
+    await write(path)
+    await sweep(path, after=61)
+    await sweep(path, after=3 * 3600)
+    assert await path.owner() == "paused"
+
+    respond(path, Say(ANSWER))
+    await sweep(path, after=241)
+
+    assert path.said() == [PLEASE_WAIT, STAFF_WILL_ANSWER, ANSWER]
+    await assert_clean(path)
+
+
+async def test_a_wait_is_a_problem_although_the_probe_passes(path):
+    path.llm.rule = lambda request: Fault(503) if request.tool_names else Say("OK")
+    await write(path)
+    await sweep(path, after=301)
+
+    assert path.said() == [PLEASE_WAIT]
+    assert await outages(path) == [ProblemKind.CUSTOMERS_WAITING]
+
+    respond(path, Say(ANSWER))
+    await sweep(path, after=241)
+    assert await outages(path) == []
+
+
+@pytest.mark.parametrize(
+    ("failure", "warning", "outage"),
+    [
+        (Fault(503), ProblemKind.MODEL_BYPASSED, ProblemKind.MODEL_UNREACHABLE),
+        (NO_CREDIT, ProblemKind.MODEL_FAILING, ProblemKind.MODEL_OUTAGE),
+    ],
+)
+async def test_an_unreachable_fallback_makes_a_warning_an_outage(path, failure, warning, outage):
+    first = await path.use_model(fallbacks=[path.model])
+    path.llm.rule = lambda request: failure if request.body["model"] == first else Say(ANSWER)
+    await sweep(path)
+    await write(path)
+    await sweep(path, after=61)
+    assert [problem.kind for problem in await problems(path)] == [warning]
+
+    path.llm.rule = lambda request: failure if request.body["model"] == first else Fault(503)
+    await write(path, "masih buka?")
+    await sweep(path, after=61)
+    assert await outages(path) == [outage]
+
+
+@pytest.mark.parametrize(
+    ("step", "refused_sends"),
+    [(Fault(400), 0), (Say(""), 0), (Say(ANSWER), 3)],
+    ids=["rejected", "empty", "not sent"],
+)
+async def test_three_failed_chats_in_a_row_wait_until_the_ai_answers(path, step, refused_sends):
+    respond(path, step)
+    path.waha.fault("sendText", *[Status(400)] * refused_sends)
+    for chat in (TYPED, TAKEN, ASKED_FOR):
+        assert await outages(path) == []
+        await write(path, chat=chat)
+        await sweep(path, after=301)
+    assert await outages(path) == [ProblemKind.CUSTOMERS_WAITING]
+
+    respond(path, Say(ANSWER))
+    await write(path)
+    assert await outages(path) == []
+
+
+@pytest.mark.parametrize("end", ["staff", "time"])
+async def test_failed_chats_stop_waiting_without_the_ai(path, end):
+    chats = (TYPED, TAKEN, ASKED_FOR)
+    respond(path, Say(""))
+    for chat in chats:
+        await write(path, chat=chat)
+    await path.jump(301)
+    assert await outages(path) == [ProblemKind.CUSTOMERS_WAITING]
+
+    if end == "staff":
+        for chat in chats:
+            await path.receives(path.shop.hooks.own("Halo Kak", chat=chat, at=path.now))
+    await sweep(path, after=6 * 3600 if end == "time" else 0)
+
+    assert await outages(path) == []
+
+
 async def test_a_checking_model_with_a_rejected_key_is_a_warning(path):
     checker = await a_model(path.db, path.llm)
     await path.db.execute("UPDATE tenants SET checking_model = $1, checking_off = false", checker)
@@ -339,6 +470,33 @@ async def test_a_retirement_is_advice_then_a_warning_and_names_the_successor(pat
     title, _, action = seen[-1].wording("en")
     assert title == f"The AI model gpt-5.1 was retired on {today - timedelta(1)}"
     assert action == "Switch to gpt-6-luna on the AI assistant page."
+
+
+@pytest.mark.parametrize(
+    ("provider", "field", "announced"),
+    [
+        ("openai", "shutdown_date", "2031-05-06"),
+        ("anthropic", "retires_at", "2031-05-06T00:00:00Z"),
+    ],
+)
+async def test_the_providers_retirement_date_holds_until_withdrawn(
+    path, provider, field, announced
+):
+    url = getattr(path.llm, f"{provider}_url")
+    own = await path._a_key_of(path.shop)
+    await path.use_model(provider=provider, model="new", base_url=url, **own)
+
+    async def stored_after(**facts):
+        path.llm.model_facts = facts
+        await path.db.execute("UPDATE model_health SET check_at = platform_now()")
+        await sweep(path)
+        return await path.db.fetchval("SELECT retires_on FROM model_health")
+
+    assert await stored_after(new={field: announced}) == date(2031, 5, 6)
+    assert await stored_after() == date(2031, 5, 6)
+    assert await stored_after(new={field: "soon"}) == date(2031, 5, 6)
+    assert await stored_after(new={field: None}) is None
+    assert (await problems(path), path.llm.requests) == ([], [])
 
 
 @pytest.mark.parametrize("fault", ModelFault)

@@ -10,6 +10,7 @@ from tests.mutants.money.bank_line_mutants import BANK_LINES
 from tests.mutants.money.custom_line_mutants import CUSTOM_LINES
 from tests.mutants.money.deposit_mutants import DEPOSITS
 from tests.mutants.money.expense_mutants import EXPENSES
+from tests.mutants.money.pack_mutants import PACKS
 from tests.mutants.money.payment_mutants import MONEY
 from tests.mutants.money.payout_mutants import PAYOUTS
 from tests.mutants.money.pricing_mutants import PRICING
@@ -46,6 +47,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Deposits", DEPOSITS),
     ("Order terms", PRICING),
     ("Sale prices", SALES),
+    ("Packs", PACKS),
     ("Custom lines", CUSTOM_LINES),
     ("Returns", RETURNS),
     ("Order stages", STAGES),

@@ -38,6 +38,28 @@ def a_dress() -> dict[str, Any]:
     }
 
 
+def a_fish() -> dict[str, Any]:
+    """The REST body of fish at Rp40.000/kg, or in a box of 5 kg, with exactly two sauces."""
+    loose = {
+        "sku": "NILA",
+        "name": "Kiloan",
+        "price": rupiah(2_000),
+        "unit": {"name": "kg", "steps": 20},
+        "quantity_prices": [{"min_quantity": 40, "price": rupiah(1_900)}],
+        "stock": 400,
+    }
+    box = {
+        "sku": "NILA-BOX",
+        "name": "Box",
+        "price": rupiah(180_000),
+        "unit": {"name": "box"},
+        "pack": {"sku": "NILA", "count": 100},
+    }
+    sauces = [{"name": "Kuning", "surcharge": rupiah(4_000)}, {"name": "Kecap"}]
+    groups = [{"name": "Bumbu", "exactly": 2, "choices": sauces}]
+    return {"name": "Nila", "variants": [loose, box], "option_groups": groups}
+
+
 async def add_to_basket(
     page: Page, product: str, choices: Sequence[str], quantity: int = 1
 ) -> None:

@@ -9,7 +9,6 @@ import re
 import sys
 from collections import defaultdict
 from html.parser import HTMLParser
-from itertools import chain
 from pathlib import Path
 
 from babel.messages.extract import DEFAULT_KEYWORDS, extract
@@ -46,7 +45,7 @@ def source_texts():
         if "vendor" not in path.parts:
             texts = _extract("javascript", path, {"t": None}, {"parse_template_string": True})
             found |= {("script", text): path for _, text in texts}
-    ticket_texts = (*chain.from_iterable(system_text.TEXTS.values()), *system_text.DETAILS)
+    ticket_texts = (*(text for _, text in system_text.TEXTS.values()), *system_text.DETAILS)
     found |= {(None, text): Path(system_text.__file__) for text in ticket_texts}
     return found | error_texts.of_the_platform().ids
 

@@ -23,10 +23,12 @@ from ai_platform.backup.folder import BackupFolder
 from ai_platform.backup.installation import temporary_server
 from ai_platform.backup.schedule import BackupSchedule
 from ai_platform.embedded.data_dir import DataDir
+from ai_platform.embedded.postgres import EmbeddedPostgres
 from ai_platform.errors import CommandFailed
 from bench.scenarios.release import environment_of, unpack
 from shared.config.settings import BackupSettings
 from shared.media.bucket import open_bucket
+from shared.persistence.connect import connect
 from shared.persistence.roles import OWNER
 from shared.security.crypto import new_secret_key
 from tests.support import rows
@@ -516,10 +518,14 @@ async def test_up_uploads_before_a_migration_and_daily_and_comes_back():
                 await asyncio.to_thread(up.until, "recovery key, which is in")
                 await asyncio.to_thread(up.until, "Z-extra")
                 await asyncio.to_thread(up.until, "Z-daily")
+                connection = await connect(EmbeddedPostgres(up.data_dir).url(OWNER, "ai_platform"))
+                await connection.execute("UPDATE tenants SET name = 'Just before the stop'")
+                await connection.close()
                 assert await asyncio.to_thread(up.stop, signal.SIGTERM) == 0
         credentials = json.loads((folder / "old/credentials.json").read_text())
         env = {"RECOVERY_KEY": credentials["recovery_key"]}
-        [_, before] = run("restore", "--from-bucket", "--only", "names", env=env).stdout.split()
+        last, _, before = run("restore", "--from-bucket", "--only", "names", env=env).stdout.split()
+        assert last.endswith("-recent")
         options = ("--from-bucket", "--backup", before, "--data-dir", folder / "new")
         done = run("restore", *options, env=env)
         assert done.returncode == 0, done.stderr

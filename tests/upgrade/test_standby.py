@@ -11,7 +11,10 @@ import pytest
 
 from ai_platform.backup.bucket.off_server import copy_now
 from ai_platform.backup.create import Source
+from ai_platform.backup.folder import BackupFolder
 from ai_platform.backup.owner import open_as_owner
+from ai_platform.backup.schedule import BackupSchedule
+from ai_platform.commands.backup import _back_up_daily
 from ai_platform.errors import CommandFailed
 from ai_platform.standby import generations
 from ai_platform.standby.replacement import ReplacementWatch
@@ -161,6 +164,43 @@ async def test_a_restored_file_takes_over_when_it_first_reaches_the_bucket(
         patch.setenv("BACKUP_S3_ENDPOINT", down)
         assert await checked(old) == "live"
     assert await checked(old) == "replaced"
+
+
+async def test_a_stop_uploads_the_last_changes_of_a_live_server(
+    old, bucket, on, tmp_path, monkeypatch, capsys
+):
+    for name, value in on(old).items():
+        monkeypatch.setenv(name, value)
+
+    async def stop_after(statement):
+        await old.execute("UPDATE off_server_backup SET checked_at = NULL")
+        service = asyncio.create_task(_back_up_daily(tmp_path / "daily", 0))
+        await until(lambda: old.fetchval("SELECT checked_at FROM off_server_backup"))
+        await old.execute(statement)
+        capsys.readouterr()
+        service.cancel()
+        await asyncio.wait([service])
+        return capsys.readouterr().out
+
+    assert await stop_after("SELECT 1") == ""
+    assert "Uploaded and verified" in await stop_after("UPDATE tenants SET name = 'Baru'")
+
+    before = objects(bucket)
+    await old.execute("UPDATE installation SET state = 'rehearsal'")
+    assert await stop_after("UPDATE tenants SET name = 'Latihan'") == ""
+    assert objects(bucket) == before
+
+
+async def test_a_last_upload_that_hangs_is_given_up(old, tmp_path, monkeypatch):
+    monkeypatch.setattr("ai_platform.backup.schedule._LAST_UPLOAD_TIMEOUT", timedelta(seconds=0.5))
+    monkeypatch.setattr("ai_platform.backup.bucket.vault.Vault.names", lambda _: asyncio.Future())
+    said = []
+    folder = BackupFolder(tmp_path, source_of(old))
+
+    await BackupSchedule(folder=folder, keep=0, say=said.append).upload_last()
+
+    [line] = said
+    assert "took too long" in line
 
 
 async def test_the_restore_of_other_shops_replaces_nothing(old, new_database):

@@ -26,6 +26,7 @@ ADD_ITEM = {
     "parameters": [
         {"name": "wait", "in": "query", "schema": {"type": "integer", "maximum": 60, "default": 0}}
     ],
+    "x-codeSamples": [{"lang": "sh", "source": "curl --json '[1]'"}],
     "requestBody": {"required": True, **json_of("NewItem")},
     "responses": {"201": json_of("Item"), "422": {}, "409": {}},
 }
@@ -86,6 +87,11 @@ def test_the_index_links_to_a_page_for_each_tag(pages: dict[str, str]) -> None:
 )
 def test_an_operation_is_described(pages: dict[str, str], line: str) -> None:
     assert line in pages["shop-items.md"].splitlines()
+
+
+def test_an_example_is_shown_unescaped(pages: dict[str, str]) -> None:
+    assert "**Example:**\n\n```sh\ncurl --json '[1]'\n```" in pages["shop-items.md"]
+    assert "Example" not in pages["offers.md"]
 
 
 def test_an_optional_key_is_described(pages: dict[str, str]) -> None:

@@ -54,7 +54,7 @@ def test_every_command_exists(command: str) -> None:
 
 
 def test_options_that_are_named_apart_exist() -> None:
-    assert "# or --all --kind job.run" in PAGE
+    assert "# or --all --kind KIND" in PAGE
     assert "# or --all\n" in PAGE
     group = get_command(cli)
     assert isinstance(group, TyperGroup)

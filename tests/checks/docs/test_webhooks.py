@@ -33,7 +33,7 @@ def _events() -> dict[str, set[str]]:
         kind.name: {field.name for field in fields(kind)} - common
         for kind in _kinds(DomainEvent)
         if isinstance(getattr(kind, "name", None), str)
-        and kind.__module__.startswith(("commerce_agent.", "gateway.", "messenger."))
+        and kind.__module__.startswith(("commerce_agent.", "gateway.", "messenger.", "shared."))
     }
 
 

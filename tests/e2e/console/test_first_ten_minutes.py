@@ -9,12 +9,20 @@ from playwright.async_api import Page, expect
 from tests.support.browser import looking
 from tests.support.console import PHONE, page_problems
 from tests.support.fakes.fake_llm import CallTools, Fault, Say
+from tests.support.fakes.receiver import Receiver
+from tests.support.gateway.team import push_keys
 from tests.support.product_pages import a_photo
 from tests.support.servers.up import NO_DELAYS, Up, ai_platform
 
 pytestmark = pytest.mark.browser
 
 PASSWORD = "rahasia sekali"
+
+
+@pytest.fixture
+async def push():
+    async with Receiver() as service:
+        yield service
 
 
 async def press(page, name, role="button"):
@@ -137,6 +145,15 @@ async def alert_by_whatsapp(page):
     await press(page, "Aktifkan notifikasi", "link")
     await page.locator("[name=phone]").fill("0812 9999 0000")
     await press(page, "Simpan")
+    await page.get_by_text("Tersimpan. Aktifkan juga notifikasi").wait_for()
+
+    await page.goto(f"{page.url.partition('/console')[0]}/console/setup")
+    await expect(page.locator("#step-alerts")).to_contain_text("saat nomor toko terputus")
+
+
+async def alert_by_push(page, push):
+    await rest(page, "/me/alerts/devices", {"endpoint": push.url, "keys": push_keys()})
+    await page.reload()
     await page.get_by_text("Toko Anda sudah siap").wait_for()
 
 
@@ -194,11 +211,11 @@ async def link_phone(page, waha):
     await steps_done(page, 8)
 
 
-async def test_from_the_link_to_a_paid_test_order(tmp_path, browser, waha, llm):
+async def test_from_the_link_to_a_paid_test_order(tmp_path, browser, waha, llm, push):
     servers = {
         "WAHA_SERVER_URL": waha.url,
         "WAHA_API_KEY": waha.api_key,
-        "OUTBOUND_ALLOW_HOSTS": llm.openai_url.split("/")[2],
+        "OUTBOUND_ALLOW_HOSTS": ",".join(url.split("/")[2] for url in (llm.openai_url, push.url)),
     }
     with Up(tmp_path, "--no-demo", env=NO_DELAYS | servers) as up:
         await asyncio.to_thread(up.ready)
@@ -218,6 +235,7 @@ async def test_from_the_link_to_a_paid_test_order(tmp_path, browser, waha, llm):
             await try_persona(page, llm)
             await link_phone(page, waha)
             await alert_by_whatsapp(page)
+            await alert_by_push(page, push)
             # the refused key, and the one request for her password
             assert [each for each in troubles if "422" not in each and "403" not in each] == []
             assert sum(each.startswith("403 ") for each in troubles) == 1, troubles

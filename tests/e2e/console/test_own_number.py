@@ -63,8 +63,9 @@ async def link(page, shop, waha):
     [webhook] = session.config["webhooks"]
     hooks = Webhooks(engine="GOWS", session=name, secret=webhook["hmac"]["key"])
     shop = replace(shop, hooks=hooks, webhook_url=urlsplit(webhook["url"]).path)
-    session.status = "SCAN_QR_CODE"
-    await page.locator(".scan img").wait_for()
+    async with page.expect_request_finished(lambda request: "qr.png" in request.url):
+        session.status = "SCAN_QR_CODE"
+    await page.goto("about:blank")  # a code that is requested after the scan is refused
 
     chats = old_chats(hooks)
     waha.lids[SISTER_LID] = SISTER

@@ -190,6 +190,7 @@ async def test_a_control_that_saves_itself_does_so_when_the_connection_returns(s
 async def start_expense(page):
     await press(page, "Add an expense")
     await page.locator("#modal").get_by_label("Amount").fill("20.000")
+    await page.locator("#modal").get_by_label("Category").select_option("other")
 
 
 async def expense_count(stack, shop):

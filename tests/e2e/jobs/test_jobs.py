@@ -133,12 +133,13 @@ def recipes(heading: str) -> str:
     """The commands of a part of the guide, but for those that say where the platform is."""
     part = GUIDE.read_text().partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
     blocks = re.findall(r"^```sh\n(.*?)^```", part, re.MULTILINE | re.DOTALL)
-    assert blocks[0].startswith("export URL=")
-    return "set -eu\n" + "echo ---\n".join(blocks[1:])
+    commands = [block for block in blocks if not block.startswith("export URL=")]
+    return "set -eu\n" + "echo ---\n".join(commands)
 
 
-async def test_the_guides_recipes_work_as_they_are_written(stack: Stack, key: str) -> None:
-    script = recipes("Over HTTP")
+async def run_recipes(stack: Stack, key: str, heading: str) -> list[str]:
+    """Run a part of the guide, and return each command's output."""
+    script = recipes(heading)
     ran = await asyncio.to_thread(
         subprocess.run,
         ["bash", "-c", script],
@@ -149,7 +150,23 @@ async def test_the_guides_recipes_work_as_they_are_written(stack: Stack, key: st
         check=False,
     )
     assert ran.returncode == 0, ran.stdout + ran.stderr
-    waited, submitted, watched, made, rendered, used, changed, back = ran.stdout.split("---\n")
+    return ran.stdout.split("---\n")
+
+
+async def test_the_guides_pipeline_uses_the_agent_that_it_configures(
+    stack: Stack, key: str
+) -> None:
+    await stack.call("POST", "/v1/jobs?wait=30", OFFLINE, key=key)  # fills both services' caches
+    *_, submitted = await run_recipes(stack, key, "Add moderation and routing")
+
+    job = orjson.loads(submitted)
+    assert (job["agent_type"], job["template_name"]) == ("followup", "support-followup")
+    assert job["moderation"]["verdict"] == "allowed"
+
+
+async def test_the_guides_recipes_work_as_they_are_written(stack: Stack, key: str) -> None:
+    outputs = await run_recipes(stack, key, "Over HTTP")
+    waited, submitted, watched, made, rendered, used, changed, back = outputs
     assert orjson.loads(waited)["status"] == "COMPLETED"
     assert re.fullmatch(r"[0-9a-f-]{36}\n", submitted)
     assert "event: status\n" in watched

@@ -109,6 +109,20 @@ async def test_the_pipeline_of_many_agents_moderates_unless_told_not_to(cli: Job
         assert {each["agent"] for each in attempts["data"]} - {"router"} == agents
 
 
+async def test_the_fallback_of_the_named_agents_answers_after_an_error(cli: JobsCli) -> None:
+    agent = {"template_name": "fallback-agent", "llm_config_name": "offline"}
+    await cli.stack.call("PUT", "/v1/agent-configs/spare/fallback", agent, key=cli.key)
+    flags = ("--multi", "--agent-config", "spare", "--fallback-on-error", "--template", "unused")
+
+    async with FakeLlm(rule=lambda _: Fault(400)) as llm:
+        model = await cli.stack._model(llm)
+        ran = await cli.types("jobs", "submit", "Halo", "-w", "--config", model, *flags)
+
+    assert ran.returncode == 0, ran.stderr
+    assert "offline" in ran.stdout
+    assert "--multi ignores --template" in ran.stderr
+
+
 async def test_failed_command_prints_one_line_and_exits_with_1(cli: JobsCli) -> None:
     async with FakeLlm(rule=lambda _: Fault(401)) as llm:
         model = await cli.stack._model(llm)
@@ -179,6 +193,36 @@ async def test_a_batch_that_is_killed_goes_on_and_submits_nothing_twice(
         "SELECT count(*) FROM jobs WHERE tenant_id = $1", cli.tenant
     )
     assert jobs == 300
+
+
+async def test_failed_jobs_are_retried_together(cli: JobsCli, tmp_path: Path) -> None:
+    source = tmp_path / "in.jsonl"
+    out = tmp_path / "out.jsonl"
+    source.write_text('"Satu"\n"Dua"\n{"prompt": "Tiga", "config_name": "offline"}\n')
+
+    async with FakeLlm(rule=lambda _: Fault(401)) as llm:
+        model = await cli.stack._model(llm)
+        body = {"jobs": [{"prompt": "Halo", "config_name": model}] * 3}
+        batch = await cli.stack.call("POST", "/v1/jobs/batch", body, key=cli.key, status=202)
+        for job in batch["job_ids"]:
+            await cli.stack.call("GET", f"/v1/jobs/{job}?wait=30", key=cli.key)
+        from_file = ("jobs", "batch", str(source), "--out", str(out), "--config", model)
+        assert "1 completed, 2 failed" in (await cli.types(*from_file)).stderr
+
+        told = await cli.types("jobs", "retry", "--failed", "--since", "1d", "--watch")
+        assert (told.returncode, told.stdout) == (1, "5 retried\n"), told.stderr
+
+        llm.begin_anew()
+        await cli.types("queues", "reset-breaker", "--all")
+        told = await cli.types("jobs", "retry", "--failed", "--batch", batch["batch_id"], "-w")
+        assert (told.returncode, told.stderr) == (0, "3 completed, 0 failed\n")
+        assert "3 completed, 0 failed" in (await cli.types(*from_file, "--retry-failed")).stderr
+
+    assert sorted(json.loads(line)["line"] for line in out.read_text().splitlines()) == [1, 2, 3]
+    printed = (await cli.types("jobs", "results", "--since", "1d")).stdout
+    results = [json.loads(line) for line in printed.splitlines()]
+    assert [result["status"] for result in results] == ["COMPLETED"] * 6
+    assert [result["original_job_id"] for result in results[:3]] == batch["job_ids"]
 
 
 async def test_an_open_breaker_is_seen_and_reset(cli: JobsCli) -> None:

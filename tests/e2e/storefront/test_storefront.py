@@ -10,7 +10,13 @@ from tests.support.fakes.fake_llm import FakeLlm, Say
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER
 from tests.support.servers.stack import Stack
-from tests.support.storefront import a_dress, add_to_basket, order_in_simulator, order_message
+from tests.support.storefront import (
+    a_dress,
+    a_fish,
+    add_to_basket,
+    order_in_simulator,
+    order_message,
+)
 from tests.support.waiting import until
 
 
@@ -36,6 +42,34 @@ async def test_a_visitor_orders_the_chosen_variant(stack: Stack, browser: Browse
 
         answer = page.locator(".row.in", has_text="Rp370.000")
         await expect(answer).to_contain_text("Sage / M")
+        assert troubles == []
+
+
+@pytest.mark.browser
+async def test_a_visitor_orders_a_fraction_with_a_double_option(
+    stack: Stack, browser: Browser
+) -> None:
+    shop = await stack.a_shop("ikan", products=(a_fish(),))
+    await shop.call("PUT", "/storefront", {"enabled": True})
+    url = f"{stack.base_url}/shop/{shop.slug}"
+    async with looking(browser, url, viewport={"width": 360, "height": 740}) as (page, troubles):
+        await page.get_by_role("link", name="Nila").click()
+        await page.get_by_role("radio", name="Kiloan").check()
+        await expect(page.locator("#price")).to_have_text("Rp40.000/kg")
+        await page.get_by_role("checkbox", name="Kuning").check()
+        await page.locator(".option").get_by_role("button", name="Tambah").click()
+        await page.get_by_role("textbox").fill("0,25")
+        assert await accessibility_violations(page) == []
+        await page.get_by_role("button", name="Tambah ke keranjang").click()
+
+        await page.get_by_role("button", name="Tambah", exact=True).click()
+        await expect(page.locator(".total")).to_contain_text("Rp24.000")
+        await expect(page.locator("#count")).to_have_text("1")
+        await order_in_simulator(page)
+
+        answer = page.locator(".row.in", has_text="Rp24.000")
+        await expect(answer).to_contain_text("0,5 kg")
+        await expect(answer).to_contain_text("Kuning ×2 (+Rp8.000")
         assert troubles == []
 
 

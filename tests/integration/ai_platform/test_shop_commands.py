@@ -66,6 +66,11 @@ async def test_a_menu_is_tried_taken_in_and_written_out(
     assert code == 0, said
     assert await test_database.fetch("SELECT id, version FROM products") == before
 
+    menu.write_text("- Klepon Rp. 1500\n")
+    code, said = await catalog("import", str(menu), "--accept-suggestions")
+    assert code == 0, said
+    assert "Customers can order 1 of 1 products" in said
+
 
 async def test_a_setting_leaves_sale_prices_unread_unless_they_are_mapped(
     test_database: TestDatabase, keys: dict[str, str], tmp_path: Path

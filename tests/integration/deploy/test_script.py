@@ -72,6 +72,7 @@ def test_all_problems_are_reported_at_once(server):
         ({"AAAA": "2001:db8::99"}, "AAAA record 2001:db8::99"),
         ({"OWN": "10.0.0.4", "AAAA": "2001:db8::99"}, "AAAA record"),
         ({"SWAP_KB": "0"}, "mkswap"),
+        ({"CPU_FLAGS": "sse2 pni"}, "lacks SSE 4.2"),
         (LIVE, "put your copy of .env back"),
     ],
 )
@@ -100,7 +101,7 @@ def test_what_cannot_be_known_does_not_stop_it(server, state, remark):
 
 
 def test_only_docker_is_required(server):
-    for name in ("free", "ss", "ip", "getent", "curl", "flock"):
+    for name in ("free", "lscpu", "ss", "ip", "getent", "curl", "flock"):
         (server.bin / name).unlink()
     assert server.deploy(), server.said
     assert "DNS was not checked" in server.said
@@ -109,8 +110,27 @@ def test_only_docker_is_required(server):
     assert "Docker is not installed" in server.said
 
 
+def test_only_a_new_installation_gets_retention_periods(live):
+    periods = {"RETENTION_RAW_EVENTS_DAYS": "30", "RETENTION_JOURNALS_DAYS": "90"}
+    assert periods.items() <= live.settings().items()
+
+    live.env_file.write_text(live.env_file.read_text().replace("\nRETENTION", "\n#RETENTION"))
+    assert live.deploy(None, **UPGRADE), live.said
+    assert not periods.keys() & live.settings().keys()
+
+
+def test_a_first_run_keeps_the_chosen_retention_periods(server):
+    assert server.make(".env")
+    chosen = "RETENTION_RAW_EVENTS_DAYS=7\nRETENTION_JOURNALS_DAYS=\n"
+    server.env_file.write_text(server.env_file.read_text() + chosen)
+
+    assert server.deploy(), server.said
+    assert server.settings()["RETENTION_RAW_EVENTS_DAYS"] == "7"
+    assert not server.settings()["RETENTION_JOURNALS_DAYS"]
+
+
 def test_arm64_gets_its_waha(server):
-    assert server.deploy(ARCH="aarch64")
+    assert server.deploy(ARCH="aarch64", CPU_FLAGS="fp asimd")
     assert read_env_file(server.env_file)["WAHA_ARM"] == "true"
 
 

@@ -1,5 +1,6 @@
 """Each use that an earlier release cannot follow refuses a rollback. Ordinary trade does not."""
 
+import json
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
@@ -9,14 +10,18 @@ import pytest
 from ai_platform.rollback.blockers import BLOCKERS
 from ai_platform.rollback.check import find_refusals
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.channels.notices import notice_check_task
 from shared.kernel.clock import utc_now
+from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
 from shared.persistence.migrate import known_revisions
 from tests.support import rows
 from tests.support.gateway.corrections import rupiah
+from tests.support.gateway.jobs import move
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.refunds import store as store
+from tests.support.llm.job_path import submit_job
 
 EMBROIDERY = {"name": "Bordir nama", "unit_price": rupiah(25_000), "quantity": 1}
 
@@ -48,6 +53,38 @@ async def test_ordinary_trade_is_safe(store, blockers):
     assert await blockers() == set()
 
 
+async def test_an_opening_balance_blocks_also_when_it_is_paid(store, blockers):
+    body = {"amount": {"amount": 5_000, "currency": "IDR"}}
+    customer = await store.must("POST", "/customers", {"name": "Budi"})
+    path = f"/customers/{customer['id']}"
+    await store.must("POST", f"{path}/opening-balances", body)
+    await store.must("POST", f"{path}/record-payment", body | {"method": "cash"})
+
+    assert await blockers("0154") == {"Opening balances of customers"}
+
+
+@pytest.mark.parametrize("option", [{"fallback_on_error": True}, {"agent_config_name": "support"}])
+async def test_a_job_with_new_options_blocks_until_it_ends(store, blockers, gateway_db, option):
+    job_id = await submit_job(gateway_db, store.shop.id, config_name="offline", **option)
+    assert await blockers("0154") == {"Unfinished jobs with agent_config_name or fallback_on_error"}
+
+    await move(gateway_db, str(job_id), "PROCESSING", "COMPLETED")
+    assert await blockers("0154") == set()
+
+
+async def test_a_waiting_check_of_notices_blocks(store, blockers, gateway_db):
+    task = notice_check_task(new_id())
+    await gateway_db.execute(
+        "SELECT enqueue_task($1, $2, 'crm_tasks', $3, $4, '{}', NULL, '1 day', 0, NULL, 0)",
+        new_id(),
+        store.shop.id,
+        task.kind,
+        task.key,
+    )
+
+    assert await blockers("0154") == {"Order notices that wait for their check"}
+
+
 async def test_a_silent_order_blocks_until_its_messages_are_on(store, blockers):
     path = f"/orders/{(await store.placed())['id']}/silence"
     await store.must("PUT", path, {"is_silent": True})
@@ -55,6 +92,44 @@ async def test_a_silent_order_blocks_until_its_messages_are_on(store, blockers):
 
     await store.must("PUT", path, {"is_silent": False})
     assert await blockers("0154") == set()
+
+
+async def test_steps_block_and_a_units_name_does_not(store, blockers):
+    await store.set_variant("GAMIS-L", unit={"name": "pcs"})
+    assert await blockers("0154") == set()
+
+    await store.add_product(
+        "Kain", {"sku": "KAIN", "price": rupiah(5000), "unit": {"name": "m", "steps": 4}}
+    )
+    assert await blockers("0154") == {"Variants that are sold in fractions"}
+
+
+async def test_goods_without_a_count_block_only_while_sold_out(store, blockers):
+    path = "/products/{product_id}/variants/{variant_id}".format(**store.item("GAMIS-L"))
+    await store.must("PATCH", path, {"stock_mode": "not_counted", "sold_out_today": True})
+    assert await blockers("0154") == {"Goods that are sold out today"}
+
+    await store.must("PATCH", path, {"sold_out_today": False})
+    assert await blockers("0154") == set()
+
+
+async def test_a_feeds_unreadable_line_blocks(store, gateway_db, blockers):
+    feed = {"tenant_id": store.shop.id, "id": new_id(), "token_ciphertext": b"", "accounts": "[]"}
+    flags = ("is_webhook_registered", "refreshes", "is_out_of_points", "is_token_refused")
+    state = {"poll_at": utc_now() + timedelta(days=1), "problem": "feed_unreadable_line"}
+    await rows.insert(gateway_db, "bank_feeds", feed | dict.fromkeys(flags, False) | state)
+
+    assert await blockers("0154") == {"Bank feeds with an unreadable line"}
+
+
+async def test_a_pack_blocks_and_so_do_its_sales(store, blockers):
+    await store.set_variant("GAMIS-L", pack={"sku": "GAMIS-M", "count": 2})
+    moved = {"Stock movements between variants"}
+    assert await blockers("0154") == {"Variants that are packs"} | moved
+
+    await store.step(await store.came_back(await delivered(store), "GAMIS-L"), "replace")
+    await store.set_variant("GAMIS-L", pack=None)
+    assert await blockers("0154") == {"Order lines of a pack", "Exchanges for a pack"} | moved
 
 
 async def test_an_order_at_agreed_prices_blocks(store, blockers):
@@ -288,6 +363,40 @@ async def test_a_restore_blocks_until_it_is_reviewed(store, blockers, gateway_db
 
     await store.must("POST", "/restore/end-review")
     assert await blockers("0133") == waiting
+
+
+async def test_options_block_only_with_a_count_or_an_exact_number(store, blockers):
+    item = store.item("GAMIS-L")
+    product = f"/products/{item['product_id']}"
+    pins = {"name": "Bros", "multiple": True, "choices": [{"name": "Mawar"}]}
+    single = {"group": "Bros", "choice": "Mawar"}
+    double = item | {"options": [single | {"count": 2}]}
+    order = await store.placed()
+    await store.must("PATCH", product, {"option_groups": [pins]})
+    await store.correct(order, item | {"options": [single]})
+    assert await blockers("0154") == set()
+
+    await store.correct(order, double)
+    await store.must("PATCH", product, {"option_groups": [pins | {"exactly": 2}]})
+    chat = await rows.a_conversation(store.db, store.shop.id, store.shop.channel_id)
+    await store.db.execute(
+        "INSERT INTO proposals VALUES ($1, $2, $2, 'order', 'open', $3, '{}')",
+        store.shop.id,
+        chat.id,
+        json.dumps({"lines": [double]}),
+    )
+    await store.db.execute(
+        "UPDATE orders SET requested = $2 WHERE tenant_id = $1",
+        store.shop.id,
+        json.dumps({"status": "declined", "request": {"items": [double]}}),
+    )
+    assert await blockers("0154") == {
+        "Option groups with an exact number",
+        "Order lines with a counted option",
+        "Orders with a counted option in a request or a bill",
+        "Proposals with a counted option",
+    }
+    await store.db.execute("UPDATE orders SET requested = NULL WHERE tenant_id = $1", store.shop.id)
 
 
 async def test_a_bank_line_blocks_while_it_is_linked(store, blockers):

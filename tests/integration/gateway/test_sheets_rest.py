@@ -57,6 +57,8 @@ async def test_a_catalogue_is_taken_in_and_given_out(
         ],
         "columns_not_read": [],
         "sheets_not_read": [],
+        "suggestions": [],
+        "readiness": {"products": 1, "orderable": 1, "obstacles": {}},
     }
 
     given = await http.get(f"{products}/export", headers=key)
@@ -126,3 +128,15 @@ async def test_empty_file_or_missing_column_gets_422(
     path = f"/v1/crm/tenants/{shop.slug}/products/import"
     is_problem(await http.post(path, headers=key), 422, "unreadable_file")
     is_problem(await http.post(path, content="nama\nKopi\n", headers=key), 422, "missing_column")
+
+
+async def test_plain_text_comes_in_only_with_suggestions(http, shop, gateway_db):
+    key = await a_key(gateway_db, shop, "products:write")
+    url = f"/v1/crm/tenants/{shop.slug}/products/import"
+    text = "*KUE BASAH*\n- Klepon Rp. 1500\n- Bolu pandan 35rb/loyang\n"
+
+    refused = await http.post(f"{url}?repair=true", content=text, headers=key)
+    taken = await http.post(f"{url}?accept_suggestions=true", content=text, headers=key)
+
+    is_problem(refused, 422, "missing_column")
+    assert taken.json()["readiness"] == {"products": 2, "orderable": 2, "obstacles": {}}

@@ -15,7 +15,7 @@ from shared.kernel.cart import CartItem
 from tests.support.gateway.app import JPEG, a_key, a_shop, running, settings_for
 from tests.support.gateway.console import console_member, field_errors, text_of
 from tests.support.gateway.orders import OrdersApi
-from tests.support.storefront import a_dress, rupiah
+from tests.support.storefront import a_dress, a_fish, rupiah
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -245,3 +245,96 @@ async def test_a_name_that_the_file_system_refuses_is_not_found(api):
     for route in ("/shop/butik/images/small", "/media", "/static"):
         for name in ("a" * 300, "é" * 200, "a/" * 2500 + "b"):
             assert (await api.http.get(f"{route}/{name}.jpg")).status_code == 404
+
+
+SAUCE = option_code("Bumbu", "Kuning")
+FISH_FORM = {"axis0": "Kiloan", "quantity": "0,25", "option0": SAUCE, f"count-{SAUCE}": "2"}
+
+
+async def page_of(api, body):
+    return f"/shop/butik/products/{(await api.must('POST', '/products', body))['id']}"
+
+
+async def test_fractions_packs_and_counts_are_priced_and_written_into_the_message(api):
+    url = await page_of(api, a_fish())
+    assert "Mulai Rp40.000/kg" in (await api.http.get("/shop/butik")).text
+    html = (await api.http.get(url)).text
+    for shown in ("kelipatan 0,05 kg", "2 kg atau lebih", "Rp38.000/kg", "Isi 5 kg", "tepat 2"):
+        assert shown in html
+
+    await api.http.post(url, data=FISH_FORM)
+    await api.http.post(url, data=FISH_FORM | {"axis0": "Box", "quantity": "2"})
+    html = (await api.http.get("/shop/butik/basket")).text
+
+    assert re.findall("<strong>(Rp.*?)<", html) == ["Rp12.000", "Rp376.000", "Rp388.000"]
+    order = urlsplit(link(html, r'href="([^"]*\?text=.*?)"'))
+    assert parse_qs(order.query)["text"][0].splitlines()[2:5] == [
+        "0,25 kg x Nila, Kiloan [#NILA]",
+        "+ 2 x Bumbu: Kuning",
+        "2 box x Nila, Box [#NILA-BOX]",
+    ]
+
+    form = {"line": link(html, r'name="line"\s+value="(.*?)"'), "quantity": "0,33"}
+    refused = await api.http.post("/shop/butik/basket", data=form)
+    assert (refused.status_code, 'value="0,33"' in refused.text) == (422, True)
+    assert "?text=" not in refused.text
+    await api.http.post("/shop/butik/basket", data=form | {"quantity": "2.5"})
+    assert "Rp115.000" in (await api.http.get("/shop/butik/basket")).text
+
+
+async def test_a_refused_quantity_or_count_names_its_cause_and_stays_typed(api):
+    url = await page_of(api, a_fish())
+    for change, cause in (
+        ({"quantity": "0,33"}, "0,35 kg"),
+        ({"quantity": "0"}, "lebih dari 0"),
+        ({"quantity": "banyak"}, "1/4"),
+        ({"quantity": "999999"}, "paling banyak"),
+        ({"axis0": "Box"}, "utuh|bulat"),
+        ({f"count-{SAUCE}": "3"}, "tepat 2"),
+        ({f"count-{SAUCE}": "0"}, "1 sampai 99"),
+    ):
+        form = FISH_FORM | change
+        refused = await api.http.post(url, data=form)
+
+        assert (refused.status_code, "set-cookie" in refused.headers) == (422, False)
+        assert re.search(cause, link(refused.text, "autofocus>(.*?)<"))
+        for name in ("quantity", f"count-{SAUCE}"):
+            assert link(refused.text, rf'name="{name}"\s+value="(.*?)"') == form[name]
+
+
+async def test_goods_that_are_not_counted_sell_unless_they_are_sold_out_today(api):
+    dish = {"price": rupiah(15_000), "stock_mode": "not_counted"}
+    soto = await page_of(api, {"name": "Soto", "variants": [dish | {"sku": "SOTO"}]})
+    body = {"name": "Rawon", "variants": [dish | {"sku": "RAWON"}]}
+    rawon = await api.must("POST", "/products", body)
+    path = f"/products/{rawon['id']}"
+    variant = f"{path}/variants/{rawon['variants'][0]['id']}"
+    await api.must("PATCH", variant, {"sold_out_today": True})
+
+    listing = (await api.http.get("/shop/butik")).text
+    assert re.findall('class="badge.*?>(.*?)<', listing) == ["Habis hari ini"]
+    assert (await api.http.post(soto, data={"quantity": 40})).status_code == 303
+    assert (await api.http.post(f"/shop/butik{path}", data={"quantity": 1})).status_code == 422
+
+
+async def test_a_cookie_without_counts_or_fractions_keeps_its_meaning(api):
+    key = f"{api.product['id']}.{api.product['variants'][0]['id']}".replace("-", "")
+
+    basket = await api.http.get("/shop/butik/basket", headers={"cookie": f"basket={key}:2"})
+
+    assert "Rp370.000" in basket.text
+    assert basket.cookies["basket"] == f"{key}:2"
+
+
+async def test_a_minimum_counts_a_packs_content_that_is_off_sale(api):
+    fish = await api.must("POST", "/products", a_fish() | {"min_quantity": 10})
+    path = f"/products/{fish['id']}"
+    await api.must("PATCH", f"{path}/variants/{fish['variants'][0]['id']}", {"active": False})
+    html = (await api.http.get(f"/shop/butik{path}")).text
+    assert "10 kg" in html
+    assert link(html, r'name="quantity"\s+value="(.*?)"') == "1"
+
+    one_box = FISH_FORM | {"axis0": "Box", "quantity": "1"}
+    for can_order in (False, True):
+        await api.http.post(f"/shop/butik{path}", data=one_box)
+        assert ("?text=" in (await api.http.get("/shop/butik/basket")).text) == can_order

@@ -32,6 +32,24 @@ async def test_a_message_that_waha_refuses_fails_at_once(sender_env: SenderEnv) 
     assert await sender_env.states(after) == ["sent"]
 
 
+async def test_a_server_that_errs_is_failing_until_a_message_goes_out(
+    sender_env: SenderEnv,
+) -> None:
+    failure = "SELECT name || ' ' || cause FROM service_failures"
+    await rows.a_send(sender_env.db, sender_env.conversation)
+    sender_env.waha.fault("/api/sendText", Status(502))
+
+    await sender_env.work()
+    assert await sender_env.db.fetchval(failure) == "WAHA error"
+
+    later = await rows.a_send(sender_env.db, sender_env.conversation, body="berikutnya")
+    for seconds in (200, 400, 600):
+        await sender_env.db.jump(seconds)
+        await sender_env.work()
+    assert await sender_env.states(later) == ["sent"]
+    assert await sender_env.db.fetchval(failure) is None
+
+
 async def test_a_session_that_does_not_work_holds_everything_and_burns_nothing(
     sender_env: SenderEnv,
 ) -> None:

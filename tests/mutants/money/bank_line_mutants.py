@@ -3,10 +3,18 @@
 from tests.mutants.mutant import Mutant
 
 SOURCE = "services/commerce-agent/src/commerce_agent"
-MATCHING = f"{SOURCE}/domain/services/bank_lines/matching.py"
+PAYING = f"{SOURCE}/domain/services/bank_lines/paying.py"
+FIRST_BUTTON = (
+    "tests/integration/gateway/bank_feeds/test_money_properties.py"
+    "::test_the_first_button_counts_no_money_twice"
+)
+RANKING = f"{SOURCE}/domain/services/bank_lines/ranking.py"
 COUNTING = f"{SOURCE}/domain/services/bank_lines/counting.py"
 MATCHER = "tests/integration/commerce_agent/bank_lines/test_matcher.py"
+WIDER = "tests/integration/commerce_agent/bank_lines/test_wider_matching.py"
 LINKS = "tests/integration/commerce_agent/bank_lines/test_links.py"
+PRIVATE = "tests/integration/gateway/bank_page/test_private_lines.py"
+CANDIDATES = "tests/integration/gateway/bank_page/test_candidates.py"
 ANY_ORDER = (
     "tests/unit/commerce_agent/domain/bank_lines/test_counting.py"
     "::test_readings_give_the_same_lines_in_any_order_and_when_repeated"
@@ -16,16 +24,34 @@ BANK_LINES = (
     Mutant(
         name="old-line-pays",
         breaks="a transfer from before the order pays it",
-        file=MATCHING,
-        old="        and is_not_older(line, order.confirmed_at)\n",
-        new="",
+        file=PAYING,
+        old="is_not_older(line, order.confirmed_at) or",
+        new="True or",
         tests=(f"{MATCHER}::test_a_line_that_is_older_than_the_order_is_only_suggested",),
         says='== "confirmed"',
     ),
     Mutant(
+        name="long-expired-order-paid",
+        breaks="a transfer pays an order that expired more than a day ago",
+        file=PAYING,
+        old="return is_recent and ",
+        new="return ",
+        tests=(f"{WIDER}::test_a_transfer_pays_an_order_for_a_day_after_its_expiry",),
+        says="== standing",
+    ),
+    Mutant(
+        name="qris-receipts-settled-twice",
+        breaks="a second settlement is booked against the same receipts",
+        file=f"{SOURCE}/domain/services/bank_lines/qris_settlements.py",
+        old=" if total <= held",
+        new="",
+        tests=(f"{WIDER}::test_receipts_are_settled_once",),
+        says="assert await balances(shop)",
+    ),
+    Mutant(
         name="uncoded-amount-pays",
         breaks="an amount without a unique code pays an order",
-        file=MATCHING,
+        file=PAYING,
         old="        and line.whole_amount in coded_amounts(order)\n",
         new="",
         tests=(f"{MATCHER}::test_an_amount_without_a_code_is_only_suggested",),
@@ -34,7 +60,7 @@ BANK_LINES = (
     Mutant(
         name="first-of-two-orders-paid",
         breaks="a line pays one of two orders that await its amount",
-        file=MATCHING,
+        file=PAYING,
         old="len(awaiting) == 1 and",
         new="awaiting and",
         tests=(f"{MATCHER}::test_two_orders_with_one_amount_are_both_suggested",),
@@ -43,7 +69,7 @@ BANK_LINES = (
     Mutant(
         name="settlement-pays",
         breaks="a QRIS settlement or a payout pays an order",
-        file=MATCHING,
+        file=PAYING,
         old=" and line.origin is None",
         new="",
         tests=(f"{MATCHER}::test_settlements_payouts_and_own_transfers_never_match",),
@@ -53,8 +79,8 @@ BANK_LINES = (
         name="undone-line-matches-again",
         breaks="the matcher takes up a line that staff have undone",
         file=f"{SOURCE}/domain/entities/bank_line.py",
-        old="not (self.is_explained or self.is_held)",
-        new="not self.is_explained",
+        old=" or self.is_held or ",
+        new=" or ",
         tests=(f"{LINKS}::test_undoing_a_link_keeps_the_receipt_that_staff_recorded",),
         says="assert await linked(shop) == [[]]",
     ),
@@ -68,6 +94,46 @@ BANK_LINES = (
         says="== [[receipt]]",
     ),
     Mutant(
+        name="open-order-before-receipt",
+        breaks="a line's first button is not the receipt that already has its money",
+        file=RANKING,
+        old="for candidate in found:",
+        new="for candidate in (each for each in found if not each.entries):",
+        tests=(
+            f"{CANDIDATES}::test_a_recorded_receipt_is_offered_first_corrected_once_and_restored",
+        ),
+        says="== 112",
+    ),
+    Mutant(
+        name="recorded-amount-stays",
+        breaks="a receipt is linked to a line of a near amount without being corrected",
+        file=f"{SOURCE}/application/services/bank_lines/acceptance.py",
+        old="if total == candidate.recorded.exact:",
+        new="if True:",
+        tests=(FIRST_BUTTON,),
+        says="held == world.holds",
+    ),
+    Mutant(
+        name="private-credit-is-not-doubted",
+        breaks="the household's money pays an order of the same price without a question",
+        file=f"{SOURCE}/domain/services/bank_lines/actions.py",
+        old="return not (is_supported or is_identified(line, candidate))",
+        new="return False",
+        tests=(FIRST_BUTTON,),
+        says="held == world.holds",
+    ),
+    Mutant(
+        name="rival-candidate-ignored",
+        breaks="one tap pays one of two orders of the same price",
+        file=RANKING,
+        old="is_clear and ",
+        new="",
+        tests=(
+            f"{CANDIDATES}::test_two_orders_of_one_price_open_a_choice_unless_the_line_names_one",
+        ),
+        says='== "candidates"',
+    ),
+    Mutant(
         name="equal-transfers-count-once",
         breaks="two equal transfers of a reading are taken for one stored line",
         file=COUNTING,
@@ -77,6 +143,18 @@ BANK_LINES = (
         says="== count",
     ),
     Mutant(
+        name="pdf-sign-is-guessed",
+        breaks="a PDF's lines get signs although the balances allow several choices",
+        file=f"{SOURCE}/application/services/statements/balances.py",
+        old="is_proved = len(fitting) == 1",
+        new="is_proved = True",
+        tests=(
+            "tests/unit/commerce_agent/statements/test_pdf.py"
+            "::test_what_the_balances_do_not_prove_is_refused",
+        ),
+        says="DID NOT RAISE",
+    ),
+    Mutant(
         name="posted-line-counts-again",
         breaks="a pending line is added again when it gets its date",
         file=COUNTING,
@@ -84,5 +162,23 @@ BANK_LINES = (
         new="return False",
         tests=(ANY_ORDER,),
         says="== count",
+    ),
+    Mutant(
+        name="private-line-links",
+        breaks="an entry of the same amount takes a line that is not the shop's",
+        file=f"{SOURCE}/domain/entities/bank_line.py",
+        old=" or self.is_held or self.is_private)",
+        new=" or self.is_held)",
+        tests=(f"{PRIVATE}::test_no_entry_takes_a_private_line_without_a_person",),
+        says="is_explained=true",
+    ),
+    Mutant(
+        name="rejected-order-returns",
+        breaks="a private line comes back for the order that staff have just rejected",
+        file=f"{SOURCE}/domain/services/bank_lines/actions.py",
+        old=" and not candidate.subject_ids <= line.rejected_ids",
+        new="",
+        tests=(f"{PRIVATE}::test_a_credit_returns_for_a_new_order_but_not_for_a_rejected_one",),
+        says="([], False)",
     ),
 )

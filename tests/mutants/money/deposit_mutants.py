@@ -3,8 +3,27 @@
 from tests.mutants.mutant import Mutant
 
 AGENT = "services/commerce-agent/src/commerce_agent"
+DEBTS = "tests/integration/gateway/console/payments/test_debts.py"
 
 DEPOSITS = (
+    Mutant(
+        name="opening-balance-is-sale",
+        breaks="an old debt counts as a sale and as profit once it is paid",
+        file=f"{AGENT}/infrastructure/persistence/reports/order_facts.py",
+        old="WHERE id NOT IN (SELECT id FROM sold WHERE is_opening_balance)",
+        new="WHERE true",
+        tests=(f"{DEBTS}::test_an_old_debt_is_owed_and_paid_but_is_no_sale",),
+        says="an old debt counts as an order",
+    ),
+    Mutant(
+        name="opening-balance-paid-last",
+        breaks="a payment settles newer orders before an old debt",
+        file=f"{AGENT}/domain/services/payments/debts.py",
+        old="not order.is_opening_balance,",
+        new="",
+        tests=(f"{DEBTS}::test_a_payment_settles_the_oldest_first_and_is_reversed_whole",),
+        says="not oldest first",
+    ),
     Mutant(
         name="code-unique-for-deposit-only",
         breaks="two orders that are collected later wait for the same unique amount",

@@ -130,12 +130,13 @@ MONEY = (
         name="reservation-read-then-written",
         breaks="concurrent buyers oversell the last units",
         file=STOCK,
-        old="            if moved := await self._update(_RESERVE, order, variant_id, wanted):\n",
-        new="            left = await self._available(order, variant_id) or 0\n"
+        old="            moved = await self._update(_RESERVE, order, variant_id, wanted)\n"
+        "            if moved is None:\n",
+        new="            left = (await self._supply(_SUPPLY, order, variant_id)).available\n"
         "            held = _RELEASE.values(reserved=variants.c.on_hand - left + _QUANTITY)\n"
         "            moved = left >= wanted and await self._update(\n"
         "                held, order, variant_id, wanted)\n"
-        "            if moved:\n",
+        "            if not moved:\n",
         tests=(f"{SELLING}::test_blocked_reservation_sees_the_stock_left_by_the_first",),
         says=DID_NOT_RAISE,
     ),

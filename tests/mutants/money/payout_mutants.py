@@ -8,6 +8,15 @@ OLDEST = f"{TESTS}::test_the_oldest_parcels_are_settled_as_far_as_each_is_covere
 
 PAYOUTS = (
     Mutant(
+        name="payout-offers-the-smallest-fee",
+        breaks="a fee that is more than one parcel holds leaves that parcel unpaid",
+        file=RULE,
+        old="min(round_fees or fees)",
+        new="min(fees)",
+        tests=(f"{TESTS}::test_a_shortfall_names_its_likeliest_fee",),
+        says="refusal.value.data ==",
+    ),
+    Mutant(
         name="payout-skips-a-parcel",
         breaks="a newer parcel is settled before an older one",
         file=RULE,

@@ -9,8 +9,33 @@ DAYS = (
     f"{TESTS}/test_money_properties.py"
     "::test_money_stock_and_past_days_stay_right_whatever_happens[1]"
 )
+NEAR = (
+    "tests/integration/commerce_agent/orders/test_near_amounts.py"
+    "::test_each_change_of_a_near_amount_counts_on_its_own_day"
+)
 
 RECEIPTS = (
+    Mutant(
+        name="code-is-a-debt",
+        breaks="a transfer without the unique code does not settle its order",
+        file=f"{AGENT}/domain/services/payments/near_amounts.py",
+        old="low=max(due - code, 1)",
+        new="low=due",
+        tests=(
+            "tests/unit/commerce_agent/domain/payments/test_near_amounts.py"
+            "::test_many_orders_lack_all_codes_but_are_rounded_up_once",
+        ),
+        says="assert (whole.low, whole.high) == (105_000, 107_000)",
+    ),
+    Mutant(
+        name="rounding-outlives-its-money",
+        breaks="an order keeps the total of a near amount that was reversed",
+        file=f"{SERVICES}/payments/applications.py",
+        old="    undo_rounding(order)\n",
+        new="",
+        tests=(NEAR,),
+        says="assert reopened.total == order.total",
+    ),
     Mutant(
         name="part-pays-all",
         breaks="a down payment marks its order as paid",

@@ -69,7 +69,7 @@ PROFIT = (
     Mutant(
         name="every-count-is-a-loss",
         breaks="marking sold out lowers the profit",
-        file=f"{AGENT}/infrastructure/persistence/catalogue/stock.py",
+        file=f"{AGENT}/infrastructure/persistence/catalogue/movements.py",
         old="if cause.reason is CountReason.STOCKTAKE:",
         new="if cause.kind is MovementKind.COUNTED:",
         tests=(f"{LOSSES}::test_other_changes_of_the_count_lose_nothing",),

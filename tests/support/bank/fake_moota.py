@@ -146,7 +146,7 @@ class FakeMoota(FakeServer):
         if self.is_read_only and (call.method != "GET" or path[0] not in ("bank", "mutation")):
             raise Refusal(403, {"message": "Invalid scope(s) provided."})
         match call.method, path:
-            case "GET", ["bank"]:
+            case "GET", ["bank" | "accounts"]:
                 return 200, _page([bank.shown() for bank in self.banks.values()], call.query)
             case "POST", ["bank", bank_id, "refresh"]:
                 return 200, self._refresh(bank_id)

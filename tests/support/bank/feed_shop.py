@@ -1,16 +1,20 @@
 """A shop whose bank the fake Moota reads, with a worker that a test steps."""
 
 from datetime import timedelta
+from functools import partial
+from uuid import UUID
 
 import httpx2
 import pytest_asyncio
 
 from commerce_agent.bootstrap import build
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.config.settings import PaymentSettings
 from shared.health.checks import read_health
 from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
 from tests.support.bank.fake_moota import NUMBER, TOKEN, FakeMoota
+from tests.support.commerce.payments.settings import send_proof
 from tests.support.fakes.scripted_agent import ScriptedAgent
 from tests.support.gateway.app import running, settings_for
 
@@ -37,6 +41,10 @@ class FeedShop:
     async def order(self):
         """Place a transfer order. The feed has not been asked to read the bank for it yet."""
         return await self.api.confirmed()
+
+    async def prove(self, order, photo=b"photo"):
+        uow = partial(SqlUnitOfWork, self.worker.work.database)
+        assert await send_proof(uow, self.id, UUID(order["customer_id"]), photo)
 
     async def status(self, order):
         return (await self.api.must("GET", f"/orders/{order['id']}"))["status"]

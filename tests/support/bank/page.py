@@ -3,6 +3,7 @@
 import re
 from datetime import datetime, timedelta
 from decimal import Decimal
+from html import unescape
 from zoneinfo import ZoneInfo
 
 import pytest_asyncio
@@ -73,6 +74,18 @@ class BankingShop(RefundingShop):
         """Return the label of a line's button."""
         actions = (await self.page(f"?line={line}")).partition('class="bank-actions"')[2]
         return re.search(r"<span>(.*?)</span>", actions)[1]
+
+    async def first_button(self, line):
+        """Return the address of a line's first button, from the bank page's on."""
+        actions = (await self.page(f"?line={line}")).partition('class="bank-actions"')[2]
+        return unescape(re.search(r'hx-(?:post|get)="(.*?)"', actions)[1]).removeprefix(PAGE)
+
+    async def accepts(self, line):
+        """Tap a line's first button, which has to accept a candidate."""
+        address = await self.first_button(line)
+        assert "/accept?" in address
+        response = await self.submit(address)
+        assert "x-done" in response.headers, response.text
 
 
 def _exact(money):

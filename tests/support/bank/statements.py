@@ -53,16 +53,16 @@ def klikbca(movements=MOVEMENTS, *, number=NUMBER, english=False, date="%d/%m/%Y
         else ("Saldo Awal", "Kredit", "Debet", "Saldo Akhir")
     )
     rows = [f"{words[0]},=,'{number}", "Nama,=,TOKO UJI", "Mata Uang,=,IDR", "", words[1]]
-    for each, balance in _with_balances(movements):
+    for each, balance in with_balances(movements):
         day = each.at.strftime(date) if each.at else "PEND"
         rows.append(f"'{day},{each.text},'0000,{abs(each.amount):.2f},{_mark(each)},{balance:.2f}")
-    for label, figure in zip(labels, _summary(movements), strict=True):
+    for label, figure in zip(labels, summary_of(movements), strict=True):
         rows.append(f"{label},=,{figure:.2f}" if figure else f"{label},=,")
     return "\r\n".join(rows) + "\r\n"
 
 
 def klikbca_bisnis(movements=MOVEMENTS, *, number=NUMBER, period="01/11/2026 - 30/11/2026"):
-    opening, money_in, money_out, closing = map(_english, _summary(movements))
+    opening, money_in, money_out, closing = map(in_english, summary_of(movements))
     rows = [
         ["Informasi Rekening - Mutasi Rekening", " ", " "],
         [f"No. rekening : {number}"],
@@ -70,10 +70,10 @@ def klikbca_bisnis(movements=MOVEMENTS, *, number=NUMBER, period="01/11/2026 - 3
         ["Kode Mata Uang : Rp"],
         ["Tanggal Transaksi", "Keterangan", "Cabang", "Jumlah", "Saldo"],
     ]
-    for each, balance in _with_balances(movements):
+    for each, balance in with_balances(movements):
         day = f"{each.at:%d/%m}" if each.at else "PEND"
-        amount = f"{_english(abs(each.amount))} {_mark(each)}"
-        rows.append([day, each.text, "0000", amount, _english(balance)])
+        amount = f"{in_english(abs(each.amount))} {_mark(each)}"
+        rows.append([day, each.text, "0000", amount, in_english(balance)])
     rows.append([f"Saldo Awal : {opening}"])
     rows.append([f"Mutasi Debet : {money_out}", "2"])
     rows.append([f"Mutasi Kredit : {money_in}", "4"])
@@ -83,7 +83,7 @@ def klikbca_bisnis(movements=MOVEMENTS, *, number=NUMBER, period="01/11/2026 - 3
 
 def livin(movements=MOVEMENTS, *, number=NUMBER, width=2):
     """Each entry takes two rows, whose cells are merged ``width`` columns wide."""
-    opening, money_in, money_out, closing = map(_indonesian, _summary(movements))
+    opening, money_in, money_out, closing = map(in_indonesian, summary_of(movements))
     rows = [
         ["e-Statement"],
         ["Periode/Period", ":", "01 Nov 2026 - 30 Nov 2026", "Saldo Awal/Initial Balance", opening],
@@ -94,11 +94,11 @@ def livin(movements=MOVEMENTS, *, number=NUMBER, width=2):
         ["No", "Date", "Remarks", "Incoming Transactions", "Outgoing Transactions", "Balance"],
     ]
     first_entry = len(rows) + 1
-    for position, (each, balance) in enumerate(_with_balances(movements), 1):
-        amount = _indonesian(abs(each.amount))
+    for position, (each, balance) in enumerate(with_balances(movements), 1):
+        amount = in_indonesian(abs(each.amount))
         sides = [amount, None] if each.amount > 0 else [None, amount]
         text = each.text.replace(" ", "\n", 1)
-        rows.append([position, f"{each.at:%d %b %Y}", text, *sides, _indonesian(balance)])
+        rows.append([position, f"{each.at:%d %b %Y}", text, *sides, in_indonesian(balance)])
         rows.append([None, f"{each.at:%H:%M:%S} WIB"])
     rows.append(["Dokumen ini dibuat untuk pengujian."])
 
@@ -117,7 +117,7 @@ def mandiri_business(movements=MOVEMENTS, *, number=NUMBER):
     for each in movements:
         day = f"{each.at:%d/%m/%y}"
         first, _, rest = each.text.partition(" ")
-        rows.append([number, day, day, "7820", first, rest, "", *_out_and_in(each, _english), ""])
+        rows.append([number, day, day, "7820", first, rest, "", *_out_and_in(each, in_english), ""])
     header = "Account No,Date,Val. Date,Transaction Code,Description,Description,Reference No."
     return f"{header},Debit,Credit\r\n{as_csv(rows)}"
 
@@ -129,7 +129,7 @@ def bri(movements=MOVEMENTS, *, number=NUMBER):
         "TLBDS2 REMARK_CUSTOM"
     )
     rows = [header.split()]
-    for position, (each, balance) in enumerate(_with_balances(movements), 1):
+    for position, (each, balance) in enumerate(with_balances(movements), 1):
         clock = int(f"{each.at:%H%M%S}")
         start = [position, number, each.at, each.at, clock, clock, each.text]
         figures = [balance - each.amount, *_out_and_in(each, "{:.2f}".format), balance]
@@ -141,15 +141,15 @@ def bni(movements=MOVEMENTS):
     rows = [["Post Date", "Value Date", "Branch", "Journal No.", "Description", "Debit", "Credit"]]
     for position, each in enumerate(movements):
         at = f"{each.at:%d/%m/%y %H.%M.%S}"
-        rows.append([at, at, "0259", 9000 + position, each.text, *_out_and_in(each, _english)])
+        rows.append([at, at, "0259", 9000 + position, each.text, *_out_and_in(each, in_english)])
     return as_csv([*row, ""] for row in rows)
 
 
 def other_bank(movements=MOVEMENTS):
     """A layout whose headers are not recognised."""
     rows = [["Hari", "Narasi", "Nilai", "Sisa"]]
-    for each, balance in _with_balances(movements):
-        rows.append([f"{each.at:%d-%m-%Y}", each.text, *map(_indonesian, (each.amount, balance))])
+    for each, balance in with_balances(movements):
+        rows.append([f"{each.at:%d-%m-%Y}", each.text, *map(in_indonesian, (each.amount, balance))])
     return as_csv(rows, delimiter=";")
 
 
@@ -169,11 +169,11 @@ def as_csv(rows, **dialect):
     return file.getvalue()
 
 
-def _with_balances(movements):
+def with_balances(movements):
     return zip(movements, balances(movements), strict=True)
 
 
-def _summary(movements):
+def summary_of(movements):
     money_in = sum(each.amount for each in movements if each.amount > 0)
     money_out = -sum(each.amount for each in movements if each.amount < 0)
     return OPENING, money_in, money_out, OPENING + money_in - money_out
@@ -188,9 +188,9 @@ def _mark(each):
     return "CR" if each.amount > 0 else "DB"
 
 
-def _english(amount):
+def in_english(amount):
     return f"{amount:,.2f}"
 
 
-def _indonesian(amount):
-    return _english(amount).translate(str.maketrans(",.", ".,"))
+def in_indonesian(amount):
+    return in_english(amount).translate(str.maketrans(",.", ".,"))

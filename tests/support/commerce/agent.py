@@ -28,6 +28,7 @@ from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.cache.memory import MemoryCache
 from shared.config.settings import HttpSettings, LlmSettings, PlatformSettings, SecuritySettings
+from shared.health.service_failures import service_watch
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.messaging.platform import open_queue_runtime
@@ -111,7 +112,7 @@ def open_shop(
                 models,
                 partial(CRMLangGraphRunner, caller),
                 shipping=sandbox_shipping(work.database, keys),
-                tool_caller=CustomToolCaller(uow, keys, endpoints),
+                tool_caller=CustomToolCaller(uow, keys, endpoints, service_watch(work.database)),
             )
             servers = FakeServers()
             yield ChatEnv(

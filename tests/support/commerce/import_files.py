@@ -12,9 +12,8 @@ from commerce_agent.application.services.imports.options import (
     ListKind,
     ParseRequest,
 )
-from commerce_agent.application.services.imports.pipeline import parse_tables
-from commerce_agent.application.services.imports.report import FileReport, Warnings
-from commerce_agent.infrastructure.imports.parser_process import open_tables
+from commerce_agent.application.services.imports.report import FileReport
+from commerce_agent.infrastructure.imports.parser_process import parse_file
 
 SHOPIFY_EXPORT = """\
 Handle,Title,Body (HTML),Vendor,Product Category,Type,Published,Option1 Name,Option1 Value,\
@@ -87,7 +86,5 @@ def a_workbook(change=lambda book: None, **sheets):
 
 def _parse(file, request):
     data = file.encode() if isinstance(file, str) else file
-    warnings = Warnings()
     rows = []
-    tables = open_tables(data, request, warnings)
-    return Parsed(parse_tables(tables, request, warnings, rows.append), rows)
+    return Parsed(parse_file(data, request, rows.append), rows)

@@ -221,6 +221,8 @@ class FakeLlm:
         self._verdicts: Verdicts[Step | str] = Verdicts()
         self.connections = 0
         self.models = ["fake-model"]
+        self.model_facts: dict[str, Json] = {}
+        """The fields of each model that can be retrieved by name."""
         self._steps: deque[Step] = deque()
         self._open: set[asyncio.Task[None]] = set()
 
@@ -247,6 +249,7 @@ class FakeLlm:
         """Forget every request and what was scripted; the address stays."""
         self.rule = rule
         self.requests.clear()
+        self.model_facts.clear()
         self.refusals.clear()
         self._steps.clear()
         self.checks.clear()
@@ -301,6 +304,11 @@ class FakeLlm:
             for name, _, value in (line.partition(":") for line in head[1:] if line)
         }
         body = await reader.readexactly(int(headers.get("content-length", 0)))
+        if method == "GET" and "/models/" in path:
+            name = path.partition("/models/")[2]
+            if name not in self.model_facts:
+                return await _send(writer, 404, {"error": {"message": "no such model"}})
+            return await _send(writer, 200, {"id": name} | self.model_facts[name])
         if method == "GET" and path.startswith("/v1/models"):
             data = [
                 {"id": m, "object": "model", "created": 1, "owned_by": "x"} for m in self.models

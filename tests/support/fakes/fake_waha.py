@@ -34,7 +34,8 @@ from tests.support.servers.ports import free_port
 from tests.support.waiting import TIMEOUT_SECONDS
 
 API_KEY = "test-waha-key"
-VERSION = "2026.7.1"
+VERSION = "{0.tm_year}.{0.tm_mon}.1".format(time.gmtime())
+"""Of this month, so that it never counts as old."""
 OLD_VERSION = "2026.2.1"
 PASSKEY_CHALLENGE = {
     "challenge": "Y2hhbGxlbmdl",
@@ -220,6 +221,8 @@ class FakeWaha:
         self.files: dict[str, tuple[bytes, str]] = {}
         self.history: defaultdict[str, list[Json]] = defaultdict(list)
         self.history_status = 200
+        self.history_pending = False
+        """True while a linked phone has yet to send its history: the session works without it."""
         self.refusals: dict[str, int] = {}
         """WhatsApp's error code by chat: 463 is a time lock, 475 a cap. GOWS reports a 500."""
         self.echoes: list[tuple[Webhook, int]] = []
@@ -253,6 +256,7 @@ class FakeWaha:
         self.api_key = self._own_key
         self.version = VERSION
         self.history_status = 200
+        self.history_pending = False
         for kept in (
             self.calls, self.answers, self.sent, self.sessions, self.unknown_sessions, self.lids,
             self.files, self.history, self.echoes, self.refusals, self._faults,
@@ -623,6 +627,8 @@ class FakeWaha:
         session = self.sessions[name]
         session.receive_history()
         history: _History = defaultdict(list)
+        if self.history_pending:
+            return history
         for chat, payloads in (*self.history.items(), *session.history.items()):
             history[chat] += payloads
         return history

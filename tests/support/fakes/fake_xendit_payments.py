@@ -11,7 +11,7 @@ Invoices and the list of refunds are those of `FakeXendit`.
 """
 
 import re
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import uuid4
 
@@ -33,6 +33,8 @@ class FakeXenditPayments(FakeXendit):
         super().__init__()
         self.sessions: dict[str, Json] = {}
         self.requests: dict[str, Json] = {}
+        self.longest_session = timedelta.max
+        """Xendit documents no limit, so a test chooses one."""
         self.banks_down: set[str] = set()
         """Banks, such as ``bca``, that allot no virtual account; or ``qris``."""
 
@@ -117,13 +119,14 @@ class FakeXenditPayments(FakeXendit):
         return await super().answer(call)
 
     def _create_session(self, body: Json) -> Json:
+        lifetime = datetime.fromisoformat(body["expires_at"]) - datetime.now(UTC)
         _validate(
             reference_id=1 <= len(body["reference_id"]) <= 64,
             session_type=body["session_type"] == "PAY",
             mode=body["mode"] == "PAYMENT_LINK",
             amount=body["amount"] > 0,
             country=body["country"] == "ID",
-            expires_at=datetime.fromisoformat(body["expires_at"]) > datetime.now(UTC),
+            expires_at=timedelta(0) < lifetime <= self.longest_session,
         )
         session_id = f"ps-{uuid4().hex[:24]}"
         self.sessions[session_id] = body | {

@@ -220,24 +220,26 @@ async def _staff_takes_over(run: Run) -> None:
 
 
 async def _staff_sends(run: Run, path: str) -> None:
+    """Repeat with the same key. After a 409, use a new key only if no message appears."""
+
     async def shown() -> Any:
         return await run.value("SELECT count(*) FROM sends WHERE body = $1", STAFF)
 
-    await posts_once(lambda key: run.staff(path, {"text": STAFF}, key=key), shown)
-
-
-async def posts_once(
-    post: Callable[[str], Awaitable[int]], shown: Callable[[], Awaitable[Any]]
-) -> None:
-    """Repeat it with the same key while nobody answers. Whoever hears that it still runs looks for
-    it, and posts anew only when nothing appears: it died with its gateway."""
     key = uuid4().hex
-    while (status := await post(key)) not in _DONE:
+    while (status := await run.staff(path, {"text": STAFF}, key=key)) not in _DONE:
         if status == HTTPStatus.CONFLICT:
             with suppress(TimeoutError):
                 await until(shown, seconds=_LOOKS)
                 return
             key = uuid4().hex
+        await asyncio.sleep(0.1)
+
+
+async def repeat_until_accepted(post: Callable[[str], Awaitable[int]]) -> None:
+    """Repeat a job's submission with one key, which no fault may block."""
+    key = uuid4().hex
+    while (status := await post(key)) not in _DONE:
+        assert not 400 <= status < 500, f"the repeated submission got {status}"
         await asyncio.sleep(0.1)
 
 
@@ -293,13 +295,23 @@ async def _submits(run: Run, **columns: Any) -> None:
 
 
 async def _posts_a_job(run: Run) -> None:
-    body = {"prompt": PROMPT, "config_name": await _model(run), "metadata": {"nota": 7}}
+    await _posts(run, "/v1/jobs", {"prompt": PROMPT, "config_name": await _model(run)})
 
-    async def shown() -> Any:
-        return await run.value("SELECT count(*) FROM jobs WHERE metadata @> '{\"nota\": 7}'")
 
+async def _posts_a_batch(run: Run) -> None:
+    job = {"prompt": PROMPT, "config_name": await _model(run)}
+    await _posts(run, "/v1/jobs/batch", {"jobs": [job]})
+
+
+async def _posts_a_retry(run: Run) -> None:
+    await _submits(run)
+    job_id = await until(lambda: run.value("SELECT id FROM jobs WHERE status = 'COMPLETED'"))
+    await _posts(run, f"/v1/jobs/{job_id}/retry")
+
+
+async def _posts(run: Run, path: str, body: Any = None) -> None:
     async with asyncio.timeout(TIMEOUT_SECONDS):
-        await posts_once(lambda key: run.post("/v1/jobs", body, key=key), shown)
+        await repeat_until_accepted(lambda key: run.post(path, body, key=key))
 
 
 async def _model(run: Run) -> str:
@@ -325,6 +337,11 @@ async def _done_once(run: Run) -> None:
     assert job["run"] <= (1 if run.hit is None else 2)
     assert set(earlier) <= {"interrupted", "cancelled", "ok"}
     assert len([outcome for outcome in earlier if outcome == "interrupted"]) <= 1
+
+
+async def _retried_once(run: Run) -> None:
+    first, copy = await run.fetch("SELECT id, retry_of, result FROM jobs ORDER BY created_at")
+    assert (copy["retry_of"], copy["result"]) == (first["id"], ANSWER)
 
 
 async def _done_and_told(run: Run) -> None:
@@ -381,6 +398,20 @@ SCENARIOS = (
         bubbles=(),
         act=_posts_a_job,
         check=_done_once,
+        services=("gateway", "llm-worker"),
+    ),
+    Scenario(
+        name="posted batch",
+        bubbles=(),
+        act=_posts_a_batch,
+        check=_done_once,
+        services=("gateway", "llm-worker"),
+    ),
+    Scenario(
+        name="posted retry",
+        bubbles=(),
+        act=_posts_a_retry,
+        check=_retried_once,
         services=("gateway", "llm-worker"),
     ),
 )

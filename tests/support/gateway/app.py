@@ -134,13 +134,14 @@ async def running(
     *,
     client: tuple[str, int] = ("127.0.0.1", 5000),
     new_routes: bool = False,
+    watches_workers: bool = False,
 ) -> AsyncIterator[httpx2.AsyncClient]:
     """The application with its lifespan, asked in process from ``client``'s address.
 
     A test that has added routes passes ``new_routes``, because they are otherwise built once.
     """
     with patch("gateway.main.create_api", create_api if new_routes else _reuse_api):
-        app = create_app(settings)
+        app = create_app(settings, watches_workers=watches_workers)
     async with LifespanManager(app) as manager:
         transport = httpx2.ASGITransport(app=manager.app, client=client)
         async with httpx2.AsyncClient(

@@ -81,3 +81,16 @@ async def opened_dialogs(http, path, headers):
     html = "".join(response.text for response in responses)
     assert HOSTILE not in html
     return html
+
+
+async def agree(http, url, form, headers):
+    """Send a form that raises a question, and agree. Return the question and the response."""
+    question = is_question(await http.post(url, data=form, headers=headers))
+    saved = await http.post(url, data=form | {"agreed": question}, headers=headers)
+    assert saved.is_success, saved.text
+    return question, saved
+
+
+def is_question(response):
+    assert response.json()["code"] == "question", response.text
+    return response.json()["detail"]

@@ -29,6 +29,12 @@ class CorrectingShop(PackingShop):
         self.uow = uow
         self.queue = queue
 
+    async def add_product(self, name, *variants):
+        product = await self.must("POST", "/products", {"name": name, "variants": variants})
+        for variant in product["variants"]:
+            self._items[variant["sku"]] = {"product_id": product["id"], "variant_id": variant["id"]}
+        return product
+
     def item(self, sku, quantity=1):
         return self._items[sku] | {"quantity": quantity}
 

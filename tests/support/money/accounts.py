@@ -53,6 +53,12 @@ class Line:
     def booked(self):
         return sum(each.amount for each in self.movements if not each.is_reversed)
 
+    def is_far_from(self, day):
+        """Check that an entry is too old to be linked. A round amount has only a day."""
+        if self.amount % 500 == 0:
+            return self.posted_on - day > timedelta(days=1)
+        return self.time.date() - day > timedelta(days=5)
+
 
 @dataclass
 class Accounts:
@@ -89,6 +95,7 @@ class Accounts:
         self.movements.append(movement)
         if line:
             line.needs_staff |= any(each.is_reversed for each in line.movements)
+            line.needs_staff |= line.is_far_from(day)
             line.movements.append(movement)
         return movement
 

@@ -28,8 +28,8 @@ def booked(stored):
 
 
 class BankSteps(PayoutSteps):
-    def __init__(self, shop, rng):
-        super().__init__(shop, rng)
+    def __init__(self, shop, rng, goods):
+        super().__init__(shop, rng, goods)
         self.accounts = self.model.accounts
         self.sources = Sources(self.accounts, rng)
         self.reports = []

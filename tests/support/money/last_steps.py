@@ -3,12 +3,12 @@
 from commerce_agent.domain.services.orders.progress import OrderFacts, progress_of
 from commerce_agent.domain.services.orders.return_progress import ReturnAction, return_progress
 from commerce_agent.domain.value_objects.orders.stages import Action, Rights
-from tests.support.money.bank_steps import BankSteps
+from tests.support.money.near_steps import NearSteps
 
 STAGES = {Action.PREPARE: "processing", Action.SHIP: "shipped", Action.DELIVER: "delivered"}
 
 
-class AllSteps(BankSteps):
+class AllSteps(NearSteps):
     async def wind_down(self):
         """Refund unapplied money, end each return and finish each order. Yields after each."""
         while parcels := self.model.parcels:

@@ -4,6 +4,7 @@ from collections import Counter
 from dataclasses import dataclass, field, replace
 
 from tests.support.money.accounts import Accounts
+from tests.support.money.goods import BASE, PACK, from_stock
 from tests.support.money.records import Entry, Receipt, added
 from tests.support.money.terms import PRICES, WHOLESALE, Terms
 
@@ -16,6 +17,7 @@ class Model:
     offers: dict = field(default_factory=dict)
     """Each SKU's sale price and its last day."""
     bought: Counter = field(default_factory=lambda: Counter(dict.fromkeys(PRICES, ON_HAND)))
+    pack_count: int | None = None
     sales: list = field(default_factory=list)
     receipts: list = field(default_factory=list)
     payouts: list = field(default_factory=list)
@@ -152,9 +154,16 @@ class Model:
     def stock(self):
         """Return the units that are on hand, and those of them that are reserved."""
         waiting = (each for each in self.sales if each.state == "confirmed" and not each.has_left)
-        reserved = added(each.remaining for each in waiting)
-        reserved += added(Counter({e.wanted: e.count}) for e in self.parcels if e.wanted)
-        return self.bought - added(each.gone for each in self.sales), reserved
+        reserved = added(from_stock(sale.remaining, sale.pack_count) for sale in waiting)
+        for parcel in self.parcels:
+            if parcel.wanted:
+                reserved += from_stock(Counter({parcel.wanted: parcel.count}), parcel.pack_count)
+        gone = added(from_stock(sale.gone, sale.pack_count) for sale in self.sales)
+
+        if self.pack_count:  # a pack has only the units that earlier orders hold
+            spare = self.bought[PACK] - gone[PACK] - reserved[PACK]
+            self.bought.update({PACK: -spare, BASE: spare * self.pack_count})
+        return self.bought - gone, reserved
 
     def receive(self, payment_id, sale, method, amount, **more):
         receipt = Receipt(payment_id, f"R{len(self.receipts)}", sale, method, amount, **more)
@@ -217,10 +226,32 @@ class Model:
         sale.cod += sale.waived if sale.is_sent_cod else 0
         sale.state = "confirmed"
         sale.waived = 0
+        self.undo_rounding(sale)
         is_ready = sale.is_pick_up and sale.stage == "shipped"
         sale.collect_later |= sale.has_left and not (is_ready or sale.is_cash)
         if not self.runs_unpaid(sale):
             sale.stage = "unfulfilled"
+
+    def undo_rounding(self, sale):
+        """Ask for the bill's own total again, if the customer then still owes something."""
+        if sale.is_sent_cod:
+            if sale.rounding < sale.uncollected:
+                sale.uncollected -= sale.rounding
+                sale.rounding = 0
+        elif sale.rounding < self.due(sale):
+            sale.rounding = 0
+
+    def correct_amount(self, receipt, payment_id, differences):
+        """Enter a receipt again under a new id. A paid order's total follows its money."""
+        self.cash["reversal", receipt.method] -= receipt.received
+        receipt.id = payment_id
+        receipt.received += sum(differences.values())
+        self.cash["receipt", receipt.method] += receipt.received
+        refunded = (payout.sale for payout in self.payouts if receipt in payout.parts)
+        receipt.touched = {*differences, *refunded}
+        for sale, difference in differences.items():
+            receipt.applied[sale] += difference
+            sale.rounding += difference if sale.state == "paid" else 0
 
     def correct(self, sale, units, bill):
         """Follow a correction. A surplus ends a waiver, then leaves the newest receipts."""
@@ -228,7 +259,9 @@ class Model:
             return
         sale.baskets.append((sale.units, sale.bill))
         sale.is_plain &= not (sale.entries or sale.is_replacement)
-        is_dearer = bill.total > sale.total
+        is_dearer = bill.total > sale.bill.total
+        if not sale.units[PACK]:
+            sale.pack_count = sale.priced_count or self.pack_count
         sale.units = units
         sale.bill = bill
         if sale.state == "paid" and is_dearer:

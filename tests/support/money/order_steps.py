@@ -4,13 +4,18 @@ from collections import Counter
 from dataclasses import replace
 from functools import partial
 
+import pytest
+
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
 from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from tests.support.commerce.payments.methods import HOME
+from tests.support.money.goods import BASE, PACK
 from tests.support.money.records import Sale
 from tests.support.money.steps import VOUCHER, NotNow, Steps, idr, step
 from tests.support.money.terms import CUSTOM, CUSTOM_PRICE, PRICES, SHIPPING
@@ -23,7 +28,9 @@ class OrderSteps(Steps):
     def item(self, sku):
         if sku == CUSTOM:
             return {"name": CUSTOM, "unit_price": idr(CUSTOM_PRICE)}
-        return {"product_id": self.product.id, "variant_id": self.variants[sku]}
+        count = self.goods.toppings
+        options = (OptionRequest("Keju", "Topping", count),) if count else ()
+        return {"product_id": self.product.id, "variant_id": self.variants[sku], "options": options}
 
     def add_sale(self, order, terms, bill, units):
         model = self.model
@@ -31,6 +38,7 @@ class OrderSteps(Steps):
         name = f"O{len(model.sales)}"
         sale = Sale(order.id, name, order.customer_id, method, order.is_pick_up, terms, bill, units)
         sale.placed_at = order.confirmed_at
+        sale.pack_count = sale.priced_count = model.pack_count
         model.sales.append(sale)
         self.note(f"{name} {method} {dict(units)} {bill.total}")
         return sale
@@ -77,6 +85,25 @@ class OrderSteps(Steps):
         assert (await self.unit_costs())[sale.id].items() <= costs.items()
         return sale
 
+    async def sell_the_last_pack(self):
+        """Two customers see a recap with it. The second is refused, although a step is left."""
+        orders = self.shop.orders
+        available = await self.set_available(BASE, self.model.pack_count + 1)
+        first, second = [await orders.open_draft(self.tenant, buyer) for buyer in self.customers]
+        for draft in (first, second):
+            await orders.add(self.tenant, draft.id, OrderItem(quantity=1, **self.item(PACK)))
+            await orders.set_delivery(self.tenant, draft.id, PICK_UP)
+            await orders.set_payment_method(self.tenant, draft.id, PaymentMethod.CASH)
+        shown = await orders.show(self.tenant, second.id)
+
+        await self.confirm(first, Counter({PACK: 1}), has_voucher=False)
+        with pytest.raises(OutOfStock) as refused:
+            await orders.confirm(self.tenant, second.id, shown.recap)
+        assert refused.value.data == {"sku": PACK, "wanted": 1, "available": 0}
+
+        await orders.cancel(self.tenant, second.id, actor="Dewi")
+        await self.set_available(BASE, available)
+
     @step(3)
     async def change(self):
         """The new order has today's terms and takes over the money. The rest is unapplied."""
@@ -103,7 +130,8 @@ class OrderSteps(Steps):
         refunded = sale.units - sale.remaining
         wanted = units - refunded
         is_free = sale.state == "paid" and not self.model.paid(sale)
-        if not (wanted and units >= refunded) or bill.total <= sale.taken_off() or is_free:
+        is_too_cheap = bill.total + sale.rounding <= sale.taken_off()
+        if not (wanted and units >= refunded) or is_too_cheap or is_free:
             raise NotNow
         self.note(f"{dict(units)} {bill.total}")
         ids = await self.line_ids(sale)

@@ -1,13 +1,16 @@
 """The random steps that record, move and waive money."""
 
+from collections import Counter
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
+from commerce_agent.domain.entities.payments.courier_payout import PayoutTooHigh
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.errors import DomainError
 from tests.support.money.order_steps import OrderSteps
-from tests.support.money.steps import idr, step
+from tests.support.money.steps import NotNow, idr, step
 
 
 class PaymentSteps(OrderSteps):
@@ -15,13 +18,14 @@ class PaymentSteps(OrderSteps):
         states = ["confirmed", *["expired"] * (self.rng.random() < 0.3)]
         return self.sale(*states, where=lambda each: self.model.due(each) and where(each))
 
-    async def record(self, parts, amount, **options):
+    async def record(self, parts, amount, *, method=None, **options):
         """Book one transfer. ``parts`` has each order's money and fee."""
-        method = self.any_of(*ManualMethod)
+        method = method or self.any_of(*ManualMethod)
         claims = dict.fromkeys(sale.id for sale in parts)
-        payments = await self.manual.record_many(
-            self.tenant, claims, method=method, amount=idr(amount), actor="Dewi", **options
-        )
+        details = {"method": method, "amount": idr(amount), "actor": "Dewi", **options}
+        book = partial(self.manual.record_many, self.tenant, claims, **details)
+        await self.stop_at_left_over({sale: sum(part) for sale, part in parts.items()}, book)
+        payments = await book()
         line = self.at_the_bank(method, amount)
         day = options.get("paid_at", self.now).date()
         for payment in payments:
@@ -33,6 +37,18 @@ class PaymentSteps(OrderSteps):
             for sale, (money, fee) in theirs.items():
                 if money:
                     self.model.apply(receipt, sale, money, fee, is_recorded=True)
+
+    async def stop_at_left_over(self, shares, book):
+        """End the step if a courier has sent some of this money ahead, which ``book`` must see."""
+        remitted = Counter()
+        for sale, share in shares.items():
+            if sale.is_with_courier:
+                remitted[sale.courier] += min(share, sale.cod)
+        for courier, amount in (+remitted).items():
+            if amount > self.model.balances()[courier]:
+                with pytest.raises(PayoutTooHigh):
+                    await book()
+                raise NotNow
 
     def undo_credits(self, sale, credits):
         """Follow money that also pays for returned units, which are then to be refunded."""
@@ -98,7 +114,9 @@ class PaymentSteps(OrderSteps):
     @step(1)
     async def hand_over(self, sale=None):
         sale = sale or self.payable(self.model.runs_unpaid)
-        await self.shop.cash.hand_over(self.tenant, sale.id, actor="Dewi")
+        book = partial(self.shop.cash.hand_over, self.tenant, sale.id, actor="Dewi")
+        await self.stop_at_left_over({sale: self.model.due(sale)}, book)
+        await book()
         payment_id = await self.shop.db.fetchval("SELECT id FROM payments ORDER BY created_at DESC")
         receipt = self.model.receive(payment_id, sale, "cash", self.model.due(sale))
         receipt.movement = self.moved("cash", receipt.received)
@@ -154,8 +172,6 @@ class PaymentSteps(OrderSteps):
         payment = await self.manual.correct(self.tenant, wrong.id, actor="Budi", method=method)
         right = self.note(self.model.receive(payment.id, wrong.sale, method, wrong.received))
         right.movement = self.moved(method, right.received, on=wrong.movement.day)
-        if method == "bank_transfer" and self.now.date() - right.movement.day > timedelta(days=5):
-            self.model.accounts.lines[-1].needs_staff = True  # the two dates are too far apart
         right.applied = wrong.applied
         right.fees = wrong.fees
         right.borne = wrong.borne

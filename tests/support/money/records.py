@@ -25,6 +25,8 @@ class Sale:
     state: str = "confirmed"
     stage: str = "unfulfilled"
     waived: int = 0
+    rounding: int = 0
+    """What near amounts have added to its bill."""
     entries: list = field(default_factory=list)
     parcels: list = field(default_factory=list)
     taken_back: Counter = field(default_factory=Counter)
@@ -40,6 +42,10 @@ class Sale:
     tracking: str = ""
     cod: int = 0
     """What its label told the courier to collect, less what has reached the shop since."""
+    pack_count: int | None = None
+    """The count with which its pack was sold."""
+    priced_count: int | None = None
+    """The count that its terms have a price for."""
     is_replacement: bool = False
     is_plain: bool = True
     """False once a waiver, a refunded amount or a correction has changed what a unit is worth."""
@@ -49,7 +55,12 @@ class Sale:
 
     @property
     def total(self):
-        return self.bill.total
+        return self.bill.total + self.rounding
+
+    @property
+    def code_left(self):
+        """The part of its unique code that no near amount has left out."""
+        return self.terms.code + min(self.rounding, 0)
 
     @property
     def is_cash(self):
@@ -131,6 +142,7 @@ class Parcel:
     sku: str
     count: int
     wanted: str | None
+    pack_count: int | None = None
     arrived: bool = False
     restocked: Counter = field(default_factory=Counter)
     is_open: bool = True

@@ -50,6 +50,7 @@ class RefundSteps(PaymentSteps):
             await self.book_credit(parcel)
 
     async def reopen(self, sale, uncollected):
+        self.cases["rounded order that lost money"] += bool(sale.rounding)
         self.model.reopen(sale, uncollected)
         await self.renew_credits(sale)
         await self.replace_credits(sale)
@@ -119,6 +120,7 @@ class RefundSteps(PaymentSteps):
             sent[receipt.refunded_from(method)] += amount
         payout.movements = [self.moved(account, -amount) for account, amount in sent.items()]
         self.cases["refund before the payout"] += sale.is_with_courier
+        self.cases["refund of a rounded order"] += bool(sale.rounding)
         if payout.amount and state == "confirmed":
             await self.reopen(sale, payout.amount)
         if all(each.method != "link" for each in payout.totals):

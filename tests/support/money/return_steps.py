@@ -6,10 +6,11 @@ from dataclasses import replace
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of
+from tests.support.money.goods import PACK
 from tests.support.money.records import Entry, Parcel
 from tests.support.money.refund_steps import RefundSteps
 from tests.support.money.steps import step
-from tests.support.money.terms import CUSTOM, PRICES
+from tests.support.money.terms import CUSTOM
 
 
 def tax_of(order):
@@ -37,7 +38,7 @@ class ReturnSteps(RefundSteps):
         if sale.stage != "delivered" and (sale.is_pick_up or self.rng.random() < 0.5):
             await self.move(sale, "delivered")
         sku = self.pick(skus(sale))
-        wanted = self.rng.choice(list(PRICES)) if is_exchange else None
+        wanted = self.rng.choice(self.goods.exchangeable_for(sku)) if is_exchange else None
         item = ReturnItem(
             line_id=(await self.line_ids(sale))[sku],
             quantity=self.rng.randint(1, sale.kept[sku]),
@@ -46,6 +47,8 @@ class ReturnSteps(RefundSteps):
         )
         asked = await ReturnService(self.uow).request(self.tenant, sale.id, [item], actor="Dewi")
         parcel = self.note(Parcel(asked.id, sale, item.line_id, sku, item.quantity, wanted))
+        sold_count = sale.pack_count if sale.units[PACK] else None
+        parcel.pack_count = sold_count or sale.priced_count or self.model.pack_count
         await self.do("approve", parcel)
         sale.parcels.append(parcel)
         await self.note_delivery(sale)
@@ -157,6 +160,7 @@ class ReturnSteps(RefundSteps):
             bill = replace(terms.bill(units), goods=worth, total=worth, tax=tax_of(order))
         new = self.add_sale(order, terms, bill, units)
         parcel.replacement = new
+        new.pack_count = new.priced_count = parcel.pack_count
         new.is_replacement = True
         new.state = "confirmed" if bill.total else "paid"
         new.collect_later = old.state == "confirmed" and old.collect_later and bill.total > moved

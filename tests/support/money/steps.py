@@ -8,6 +8,7 @@ from collections import Counter, defaultdict
 from dataclasses import replace
 from datetime import UTC, datetime, time, timedelta
 from fractions import Fraction
+from itertools import cycle
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -19,8 +20,10 @@ from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.entities.voucher import VoucherTerms
+from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, SalePrice
 from commerce_agent.domain.value_objects.catalogue.stock import CountReason
+from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import CodRule
@@ -35,6 +38,7 @@ from tests.support.commerce.payments.settings import EVERY_METHOD, offer_every_m
 from tests.support.commerce.payments.shop import service
 from tests.support.money import terms
 from tests.support.money.accounts import BANKS, OPENING, SAVINGS
+from tests.support.money.goods import BASE, PACK, TOPPING_PRICE, from_stock
 from tests.support.money.model import ON_HAND, Model
 from tests.support.money.terms import PRICES
 
@@ -70,13 +74,16 @@ def name_of(account):
 
 
 class Steps:
-    def __init__(self, shop, rng):
+    def __init__(self, shop, rng, goods):
         self.shop = shop
         self.rng = rng
         self.tenant = shop.tenant_id
         self.uow = shop.orders.uow
         self.model, self.manual = Model(), service(shop)
         self.products, self.deposits = ProductService(self.uow, utc_now), DepositService(self.uow)
+        self.goods = goods
+        self.model.terms = replace(self.model.terms, goods=goods)
+        self.pack_counts = cycle(goods.pack_counts)
         self.links = []
         self.log = []
         self.money_accounts = MoneyAccountService(self.uow, SqlCashBookQueries(shop.database))
@@ -93,18 +100,22 @@ class Steps:
             VariantDraft(
                 sku=sku,
                 name=sku,
-                price=idr(price),
+                price=self.bare_price(sku, price),
+                unit=Unit(*self.goods.units[sku]),
                 on_hand=ON_HAND,
                 cost=idr(COSTS[sku]),
                 quantity_prices=[
                     QuantityPrice(
-                        min_quantity=terms.WHOLESALE_FROM, price=idr(terms.WHOLESALE[sku])
+                        min_quantity=terms.WHOLESALE_FROM,
+                        price=self.bare_price(sku, terms.WHOLESALE[sku]),
                     )
                 ],
             )
             for sku, price in PRICES.items()
         ]
-        draft = ProductDraft(name="Kue", variants=variants)
+        cheese = OptionChoice(name="Keju", surcharge=idr(TOPPING_PRICE))
+        toppings = OptionGroup(name="Topping", choices=(cheese,), multiple=True)
+        draft = ProductDraft(name="Kue", variants=variants, option_groups=[toppings])
         self.product = await self.products.create(self.tenant, draft)
         self.variants = {each.sku: each.id for each in self.product.variants}
         # A unique code follows from the customer's id, and a seed must give the same amounts.
@@ -117,6 +128,10 @@ class Steps:
         self.now = datetime.combine(tomorrow, time(0, 10), ZoneInfo(ZONE))
         await self.shop.later(seconds=(self.now - datetime.now(UTC)).total_seconds())
         await self.open_accounts()
+
+    def bare_price(self, sku, price):
+        """Return the catalogue's price for one of the model's, which includes the toppings."""
+        return idr(price - self.goods.surcharge(sku))
 
     async def open_accounts(self):
         self.opened_on = self.now.date() - timedelta(days=5)
@@ -202,7 +217,10 @@ class Steps:
         return {each.sku or each.name: each.id for each in (await self.order(sale)).lines}
 
     async def average_costs(self):
-        return dict(await self.shop.db.fetch("SELECT sku, cost FROM variants"))
+        costs = dict(await self.shop.db.fetch("SELECT sku, cost FROM variants"))
+        if self.model.pack_count:
+            costs[PACK] = costs[BASE] * self.model.pack_count
+        return costs
 
     async def unit_costs(self):
         """Return the cost that each order has for each of its SKUs."""
@@ -216,12 +234,28 @@ class Steps:
         variant = self.variants[sku]
         await self.products.update_variant(self.tenant, self.product.id, variant, **changes)
 
+    async def set_available(self, sku, steps):
+        """Correct a count, and return the steps that were available before."""
+        on_hand, reserved = self.model.stock()
+        before = on_hand[sku] - reserved[sku]
+        await self.edit(sku, on_hand=reserved[sku] + steps)
+        self.model.bought[sku] += steps - before
+        return before
+
+    async def change_the_pack(self):
+        """Make, change or end the pack, whatever orders and returns are open."""
+        count = self.note(next(self.pack_counts))
+        await self.edit(PACK, pack=count and Pack(BASE, count))
+        self.model.pack_count = count
+        if count is None:
+            await self.set_available(PACK, ON_HAND)
+
     @step(2)
     async def change_a_price(self):
         sku = self.any_of(*PRICES)
         today = self.model.terms
         price = PRICES[sku] + self.part_of(6_000)
-        await self.edit(sku, price=idr(price))
+        await self.edit(sku, price=self.bare_price(sku, price))
         self.model.terms = replace(today, prices=today.prices | {sku: price})
 
     @step(1)
@@ -229,7 +263,7 @@ class Steps:
         sku = self.any_of(*PRICES)
         last = self.now.date() + timedelta(days=self.any_of(0, 1))
         price = PRICES[sku] - self.part_of(8_000)
-        await self.edit(sku, sale=SalePrice(price=idr(price), last_day=last))
+        await self.edit(sku, sale=SalePrice(price=self.bare_price(sku, price), last_day=last))
         self.model.offers[sku] = price, last
 
     @step(2)
@@ -248,16 +282,18 @@ class Steps:
         count = self.part_of(200)
         cost = self.part_of(40_000)
         goods = [ReceivedGoods(sku, count, idr(cost))]
+        [(sku, steps)] = from_stock(Counter({sku: count}), self.model.pack_count).items()
         on_hand, reserved = self.model.stock()
         free = on_hand[sku] - reserved[sku]
         value = free * (await self.average_costs())[sku] + count * cost
         await StockService(self.uow, utc_now).receive(self.tenant, new_id(), goods)
-        assert abs((await self.average_costs())[sku] - value / (free + count)) <= 0.5
-        self.model.bought[sku] += count
+        slack = 0.5 if steps == count else 1  # a pack's cost is first rounded to that of a step
+        assert abs((await self.average_costs())[sku] - value / (free + steps)) <= slack
+        self.model.bought[sku] += steps
 
     @step(2)
     async def count_the_stock(self):
-        sku = self.any_of(*PRICES)
+        sku = BASE if self.model.pack_count else self.any_of(*PRICES)
         missing = self.any_of(5, 3, -2, -4)
         units, value = self.model.lost[sku]
         cost = (await self.average_costs())[sku]

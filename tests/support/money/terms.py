@@ -4,6 +4,8 @@ from dataclasses import dataclass
 from fractions import Fraction
 from math import floor, inf
 
+from tests.support.money.goods import PIECES, Goods
+
 PRICES = {"BOLU": 47_500, "LAPIS": 31_333}
 WHOLESALE = {"BOLU": 43_000, "LAPIS": 27_777}
 WHOLESALE_FROM = 4
@@ -51,10 +53,13 @@ class KeptDiscount:
     amount: int
     rule: tuple | None
     """The rate that gave it, and the most for one unit."""
+    alike: list
+    """The SKUs that it can cover."""
 
     def covered(self, units):
         own = min(self.count, units[self.sku])
-        return {sku: min(self.count - own, units[sku]) for sku in PRICES} | {self.sku: own}
+        others = {sku: min(self.count - own, units[sku]) for sku in self.alike}
+        return dict.fromkeys(PRICES, 0) | others | {self.sku: own}
 
     def off(self, units, prices):
         rate = Fraction(self.amount, self.price * self.count)
@@ -76,11 +81,13 @@ class Terms:
     code: int = 0
     """The unique code, which the product chooses."""
     balance_code: int = 0
+    goods: Goods = PIECES
 
     def bill(self, units):
         prices = {**self.prices, CUSTOM: CUSTOM_PRICE}
-        if sum(units[sku] for sku in PRICES) >= WHOLESALE_FROM:
-            prices |= {sku: min(price, prices[sku]) for sku, price in self.wholesale.items()}
+        for sku, price in self.wholesale.items():
+            if sum(units[other] for other in self.goods.of_same_unit(sku)) >= WHOLESALE_FROM:
+                prices[sku] = min(price, prices[sku])
         subtotal = sum(prices[sku] * n for sku, n in units.items())
         discount = 0
         if self.kept:
@@ -112,5 +119,6 @@ class Terms:
             rule = off / prices[sku], off
         price = prices[parcel.wanted]
         amount = rounded(min(price * rule[0], rule[1]) * parcel.count) if rule else 0
-        kept = KeptDiscount(parcel.wanted, parcel.count, price, amount, rule)
-        return Terms(prices, {}, self.tax, self.includes_tax, kept=kept)
+        alike = self.goods.exchangeable_for(sku)
+        kept = KeptDiscount(parcel.wanted, parcel.count, price, amount, rule, alike)
+        return Terms(prices, {}, self.tax, self.includes_tax, kept=kept, goods=self.goods)

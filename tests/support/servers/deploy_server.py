@@ -12,7 +12,7 @@ from tests.support.servers.compose import OURS, ROOT, read_env_file
 
 REAL = "sh make dirname sed awk grep head tail tr sort paste cat od base64 cp mv rm ls mkdir chmod"
 REAL += " xargs env sync flock sha256sum printenv date stty"
-STAND_INS = ("docker", "df", "free", "ss", "ip", "getent", "curl", "sleep")
+STAND_INS = ("docker", "df", "free", "lscpu", "ss", "ip", "getent", "curl", "sleep")
 DOMAIN = "toko.example.com"
 BACKUP = f"PK\nai-platform backup sha256 {hashlib.sha256(b'PK').hexdigest()}\n"
 NEW = {
@@ -21,6 +21,7 @@ NEW = {
     "RELEASE": "one",
     "ENGINE": "28.0.1",
     "ARCH": "x86_64",
+    "CPU_FLAGS": "sse2 sse4_1 sse4_2 popcnt",
     "MEMORY": "1900000000",
     "SWAP_KB": "2097148",
     "FREE_KB": "30000000",

@@ -118,6 +118,7 @@ case "${0##*/} $*" in
     ;;
 *setup-link*) echo "the link" ;;
 "free "*) echo "Swap: $SWAP_KB 0 $SWAP_KB" ;;
+"lscpu "*) echo "Flags: $CPU_FLAGS" ;;
 "df "*) printf 'header\n/dev/vda 1 1 %s 1%% /\n' "$FREE_KB" ;;
 "ss "*":$BUSY_PORT") echo 'LISTEN 0 511 *:80 *:* users:(("nginx",pid=1,fd=6))' ;;
 "ip "*) for each in $OWN; do echo "2: eth0 inet $each/24 scope global"; done ;;

@@ -18,7 +18,11 @@ from gateway.wiring.container import Container, HelpdeskServices
 RELEASES = Path(__file__).parents[2] / "compat" / "releases"
 SERVICES = {field.name for group in (Container, HelpdeskServices) for field in fields(group)}
 CONTAINER = {"container", "Container", "get_container", "desk_for", "UnfilteredConversations"}
-SHARED_STEPS = {"orders.corrections._correct", "returns.steps._load", "returns.steps._on_sale"}
+SHARED_STEPS = {
+    "orders.corrections._correct",
+    "returns.steps._load",
+    "returns.steps.products_on_sale",
+}
 """Helpers that several routes call with the view, although none of those routes is released."""
 
 

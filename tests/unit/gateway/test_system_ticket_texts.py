@@ -1,9 +1,11 @@
 """Tickets that the platform writes show in the reader's language until somebody rewords them."""
 
+import re
 from datetime import UTC, datetime
 
 from commerce_agent.domain.entities.ticket import Ticket, TicketDraft
 from commerce_agent.domain.services.payments.rules import PaymentIssue
+from commerce_agent.domain.services.text import ticket_subjects
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import TEXTS, SystemText
@@ -34,3 +36,9 @@ def test_a_system_ticket_is_translated_until_it_is_reworded():
         assert ticket_description(ticket).endswith("\nDiterima Rp5; tagihannya Rp9.")
         ticket.edit(actor="Dewi", at=AT, subject="Telepon Sari")
         assert ticket_subject(ticket) == "Telepon Sari"
+
+
+def test_each_subject_is_in_indonesian_with_the_same_values():
+    values = re.compile(r"%\(\w+\)s").findall
+    english = {code: set(values(subject)) for code, (subject, _) in TEXTS.items()}
+    assert {code: set(values(each)) for code, each in ticket_subjects.INDONESIAN.items()} == english

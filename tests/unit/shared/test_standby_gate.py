@@ -23,7 +23,7 @@ NETWORK = re.compile(
 WAYS_OUT = {
     "shared/security/transport.py": "calls require_live",
     "shared/media/bucket.py": "calls require_live",
-    "services/commerce-agent/src/commerce_agent/infrastructure/smtp.py": "runs in a worker's task",
+    "services/commerce-agent/src/commerce_agent/infrastructure/smtp.py": "calls require_live",
 }
 
 

@@ -98,7 +98,7 @@ RULES = (
                 WHERE tenant_id = o.tenant_id AND subject_id = o.id
             ) f
             WHERE o.tenant_id = ANY(:tenants) AND o.status IN ({sql_list(PAID_STATUSES)})
-              AND o.refunds -> 'done' IS NOT NULL AND NOT f.is_outdated
+              AND o.refunds -> 'done' IS NOT NULL AND NOT f.is_outdated AND NOT o.is_opening_balance
               AND o.created_at >= coalesce(t.books_since, '-infinity')
               AND (f.amount, f.tax) <> (o.total - back.amount, billed.tax - back.tax)
               AND NOT EXISTS (SELECT FROM report_changes

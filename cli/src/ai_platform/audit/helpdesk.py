@@ -103,7 +103,8 @@ RULES = (
                         ELSE promise || ' is overdue without a breach event' END AS detail
             FROM clocks
             WHERE runs <> (due_at IS NOT NULL)
-               OR (breached_at IS NULL AND greatest(due_at, :since) + :late < platform_now())
+               OR (runs AND breached_at IS NULL
+                   AND greatest(due_at, :since) + :late < platform_now())
             """,
     ),
     Rule(

@@ -162,13 +162,14 @@ RULES = (
     Rule(
         name="job-excused",
         promise="The fallback agent runs only after a moderation violation, an unreadable verdict"
-        " or an invalid response, never after an outage.",
+        " or an invalid response, unless the job asks for it after an error too.",
         query="""
             SELECT j.tenant_id, ARRAY['job:' || j.id] AS ids,
                    'excused although its request was allowed and the main agent gave no invalid'
                    || ' answer' AS detail
             FROM jobs j
             WHERE j.tenant_id = ANY(:tenants) AND j.agent_type = 'fallback'
+              AND NOT j.fallback_on_error
               AND coalesce(j.moderation->>'verdict', 'allowed') = 'allowed'
               AND NOT EXISTS (
                   SELECT FROM job_attempts a WHERE a.tenant_id = j.tenant_id AND a.job_id = j.id

@@ -71,7 +71,8 @@ RULES = (
               AND m.answered_how IN ('ai', 'person', 'handed_over')
               AND NOT EXISTS (
                   SELECT FROM sends s WHERE s.tenant_id = m.tenant_id
-                  AND s.reply_id = m.answered_by AND s.state <> 'cancelled')
+                  AND s.reply_id = m.answered_by
+                  AND (s.state <> 'cancelled' OR s.error_code = 'outdated'))
               AND NOT EXISTS (
                   SELECT FROM messages o WHERE o.tenant_id = m.tenant_id
                   AND o.id = m.answered_by AND o.direction = 'out')

@@ -12,10 +12,16 @@ from commerce_agent.infrastructure.persistence.orders.repository import to_order
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.errors import Invalid
 
+LINE_STOCK = """LATERAL (
+    SELECT coalesce((SELECT id FROM variants WHERE tenant_id = l.tenant_id AND sku = l.pack_sku),
+                    l.variant_id) AS variant_id,
+           coalesce(l.pack_count, 1)::bigint AS steps OFFSET 0) AS stock"""
+"""The variant whose stock the line ``l`` uses, and the steps of it in each of the line's."""
+
 MOVES_STOCK = """l.custom_id IS NULL AND NOT EXISTS (
     SELECT FROM stock_movements m WHERE m.tenant_id = l.tenant_id AND m.order_id = l.order_id
-      AND m.variant_id = l.variant_id AND m.kind = 'made_to_order')"""
-"""SQL condition: order line ``l`` takes its units from stock."""
+      AND m.variant_id = stock.variant_id AND m.kind = 'made_to_order')"""
+"""SQL condition: order line ``l`` takes its units from its `LINE_STOCK`."""
 
 REFUNDED_UNITS = """LATERAL (
     SELECT coalesce(sum(s.quantity), 0) AS units, coalesce(sum(s.restocked), 0) AS restocked
@@ -100,6 +106,14 @@ RULES = (
               AND o.expires_at IS NOT NULL
               AND NOT EXISTS (SELECT FROM tenants t WHERE t.id = o.tenant_id
                               AND t.restore_reviewed_at IS NULL AND t.restored_at > o.confirmed_at)
+              AND NOT EXISTS (SELECT FROM conversations c
+                              JOIN channels n ON n.tenant_id = c.tenant_id AND n.id = c.channel_id
+                              WHERE c.tenant_id = o.tenant_id AND c.customer_id = o.customer_id
+                              AND n.heard_until < o.expires_at
+                              AND q.available_at + :late > platform_now())
+              AND NOT EXISTS (SELECT FROM bank_feeds f WHERE f.tenant_id = o.tenant_id
+                              AND f.failing_since < o.expires_at
+                              AND q.available_at + :late > platform_now())
               AND greatest(o.expires_at + CASE WHEN q.id IS NULL THEN interval '30 seconds'
                                                ELSE interval '0' END, :since) + :late
                   < platform_now()
@@ -143,6 +157,62 @@ RULES = (
             """,
     ),
     Rule(
+        name="order-option-miscounted",
+        promise="An option is charged once for each count, and in proportion for a fraction.",
+        query="""
+            SELECT l.tenant_id, ARRAY['order:' || l.order_id] AS ids,
+                   l.sku || ' has an option ' || charged.count || ' times for ' || charged.amount
+                   || ', listed at ' || listed.amounts::text AS detail
+            FROM order_lines l JOIN orders o ON o.tenant_id = l.tenant_id AND o.id = l.order_id,
+                 jsonb_array_elements(l.options) AS chosen, LATERAL (
+                SELECT coalesce((chosen ->> 'count')::int, 1) AS count,
+                       (chosen #>> '{surcharge,amount}')::numeric * l.steps_per_unit AS amount
+            ) AS charged, LATERAL (
+                SELECT array_agg((choice #>> '{surcharge,amount}')::numeric) AS amounts
+                FROM jsonb_path_query(o.terms, '$.sheets[*].surcharges') AS sheet,
+                     jsonb_array_elements(sheet -> l.product_id::text) AS choice
+                WHERE choice -> 'group' = chosen -> 'group'
+                  AND choice -> 'choice' = chosen -> 'choice') AS listed
+            WHERE l.tenant_id = ANY(:tenants) AND charged.count * l.steps_per_unit > 1
+              AND charged.amount > 0  -- a price that staff agreed can make the options free
+              AND charged.amount / nullif(charged.count, 0) <> ALL(listed.amounts)
+            """,
+    ),
+    Rule(
+        name="order-unit-wrong",
+        promise="A line counts its variant's steps, and a pack's line holds a variant of its"
+        " product.",
+        query="""
+            SELECT l.tenant_id, ARRAY['order:' || l.order_id, 'variant:' || v.id] AS ids,
+                   CASE WHEN l.steps_per_unit = v.steps_per_unit THEN 'holds an unknown variant'
+                        ELSE 'has ' || l.steps_per_unit || ' steps in a unit instead of '
+                             || v.steps_per_unit END AS detail
+            FROM order_lines l JOIN variants v ON v.tenant_id = l.tenant_id AND v.id = l.variant_id
+            WHERE l.tenant_id = ANY(:tenants) AND (
+                l.steps_per_unit <> v.steps_per_unit OR l.pack_sku IS NOT NULL AND NOT EXISTS (
+                    SELECT FROM variants base WHERE base.tenant_id = l.tenant_id
+                      AND base.sku = l.pack_sku AND base.product_id = l.product_id))
+            """,
+    ),
+    Rule(
+        name="stock-pack-wrong",
+        promise="A pack holds a variant of its product that is no pack, and has no stock or cost"
+        " of its own.",
+        query="""
+            SELECT * FROM (
+                SELECT v.tenant_id, ARRAY['variant:' || v.id] AS ids, CASE
+                    WHEN base.id IS NULL OR base.pack_sku IS NOT NULL THEN 'has no valid content'
+                    WHEN v.on_hand > v.reserved THEN 'has stock that cannot be sold'
+                    WHEN v.cost IS NOT NULL THEN 'has its own cost'
+                    WHEN v.track_stock <> base.track_stock THEN 'is not counted like its content'
+                    END AS detail
+                FROM variants v LEFT JOIN variants base ON base.tenant_id = v.tenant_id
+                     AND base.sku = v.pack_sku AND base.product_id = v.product_id
+                WHERE v.tenant_id = ANY(:tenants) AND v.pack_sku IS NOT NULL
+            ) packs WHERE detail IS NOT NULL
+            """,
+    ),
+    Rule(
         name="stock-sum-wrong",
         promise="A variant's stock is the sum of its movements.",
         query="""
@@ -169,15 +239,15 @@ RULES = (
                 WHERE tenant_id = ANY(:tenants) AND order_id IS NOT NULL AND return_id IS NULL
                 GROUP BY 1, 2, 3
             ), wanted AS (
-                SELECT l.tenant_id, l.order_id, l.variant_id,
+                SELECT l.tenant_id, l.order_id, stock.variant_id,
                        sum(CASE WHEN (o.status = 'confirmed' OR o.status = 'expired'
                                       AND o.proof_at IS NOT NULL AND o.expires_at IS NULL)
                                      AND NOT o.is_test
                                      AND o.fulfilment_status IN ('unfulfilled', 'processing')
-                                THEN l.quantity - refunded.units ELSE 0 END) AS units
+                                THEN l.quantity - refunded.units ELSE 0 END * stock.steps) AS units
                 FROM order_lines l
                 JOIN orders o ON o.tenant_id = l.tenant_id AND o.id = l.order_id
-                CROSS JOIN {REFUNDED_UNITS}
+                CROSS JOIN {REFUNDED_UNITS} CROSS JOIN {LINE_STOCK}
                 WHERE l.tenant_id = ANY(:tenants) AND {MOVES_STOCK} GROUP BY 1, 2, 3
             )
             SELECT tenant_id, ARRAY['order:' || order_id, 'variant:' || variant_id] AS ids,

@@ -1,6 +1,6 @@
 """Audit rules for transfers, static QRIS, cash and COD."""
 
-from ai_platform.audit.orders import MOVES_STOCK, REFUNDED_UNITS
+from ai_platform.audit.orders import LINE_STOCK, MOVES_STOCK, REFUNDED_UNITS
 from ai_platform.audit.rules import Rule
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES, OrderStatus
 from shared.persistence.metadata import sql_list
@@ -12,21 +12,23 @@ RULES = (
         " dispatch or payment until a return.",
         query=f"""
             WITH counted AS (
-                SELECT o.tenant_id, o.id, l.variant_id,
+                SELECT o.tenant_id, o.id, stock.variant_id,
                        CASE WHEN o.status IN ({sql_list(TO_FULFIL_STATUSES)})
                                  OR o.fulfilment_status IN ('shipped', 'delivered')
-                            THEN sum(l.quantity) ELSE sum(refunded.units) END
-                       - sum(refunded.restocked) AS wanted,
-                       o.status = 'refunded' AS is_refunded, sum(l.quantity) AS ordered,
+                            THEN sum(l.quantity * stock.steps)
+                            ELSE sum(refunded.units * stock.steps) END
+                       - sum(refunded.restocked * stock.steps) AS wanted,
+                       o.status = 'refunded' AS is_refunded,
+                       sum(l.quantity * stock.steps) AS ordered,
                        (SELECT -coalesce(sum(m.on_hand), 0) FROM stock_movements m
                         WHERE m.tenant_id = o.tenant_id AND m.order_id = o.id
-                          AND m.variant_id = l.variant_id AND m.return_id IS NULL) AS deducted
+                          AND m.variant_id = stock.variant_id AND m.return_id IS NULL) AS deducted
                 FROM orders o JOIN order_lines l ON l.tenant_id = o.tenant_id AND l.order_id = o.id
-                CROSS JOIN {REFUNDED_UNITS}
+                CROSS JOIN {REFUNDED_UNITS} CROSS JOIN {LINE_STOCK}
                 WHERE o.tenant_id = ANY(:tenants) AND NOT o.is_test AND {MOVES_STOCK}
                   AND (o.payment_method IN ('cash', 'cod') OR o.due_at IS NOT NULL
                        OR o.refunds -> 'done' <> '[]')
-                GROUP BY o.tenant_id, o.id, l.variant_id
+                GROUP BY o.tenant_id, o.id, stock.variant_id
             )
             SELECT tenant_id, ARRAY['order:' || id, 'variant:' || variant_id] AS ids,
                    deducted || ' deducted instead of ' || wanted AS detail

@@ -20,13 +20,20 @@ RULES = (
             SELECT m.tenant_id, ARRAY['return:' || return_id, 'variant:' || m.variant_id] AS ids,
                    'holds ' || held || ' and restocked ' || added || ' instead of ' || due.wanted
                    || ' and ' || due.restocked AS detail
-            FROM moved m, LATERAL (
-                SELECT coalesce(sum(l.quantity) FILTER (
+            FROM moved m JOIN variants v ON v.tenant_id = m.tenant_id AND v.id = m.variant_id,
+            LATERAL (
+                SELECT coalesce(sum(l.quantity * coalesce(pack.count, 1)) FILTER (
                            WHERE r.status IN ('approved', 'received')
-                             AND l.wanted ->> 'variant_id' = m.variant_id::text), 0) AS wanted,
-                       coalesce(sum(l.restocked) FILTER (WHERE l.variant_id = m.variant_id), 0)
-                       AS restocked
-                FROM returns r, {_LINES} WHERE r.tenant_id = m.tenant_id AND r.id = m.return_id
+                             AND coalesce(pack.sku = v.sku, l.wanted ->> 'variant_id' = v.id::text)
+                       ), 0) AS wanted,
+                       coalesce(sum(l.restocked * coalesce(sold.count, 1)) FILTER (
+                           WHERE coalesce(sold.sku = v.sku, l.variant_id = v.id)), 0) AS restocked
+                FROM returns r, {_LINES},
+                     jsonb_to_record(l.wanted -> 'pack') AS pack (sku text, count bigint), LATERAL (
+                    SELECT max(pack_sku) AS sku, max(pack_count)::bigint AS count FROM order_lines
+                    WHERE tenant_id = r.tenant_id AND order_id = r.order_id
+                      AND variant_id = l.variant_id) sold
+                WHERE r.tenant_id = m.tenant_id AND r.id = m.return_id
             ) due
             -- a variant that was made to order at one of the two steps did not move in it
             WHERE held NOT IN (0, due.wanted) OR added NOT IN (0, due.restocked)

@@ -5,6 +5,7 @@ from typing import Final
 
 import asyncpg
 
+from shared.channels.hearing_sql import hold_back_sql
 from shared.health.restores import HAS_OPEN_REVIEW_SQL
 
 # ruff: noqa: S608 - the statements are built from constants
@@ -63,4 +64,5 @@ async def begin_review(connection: asyncpg.Connection, *, missing_since: datetim
     """
     for statement in (_MARK_SHOPS, _READ_HISTORY, _SKIP_ORDER_NUMBERS, _SKIP_TICKET_NUMBERS):
         await connection.execute(statement, missing_since)
+    await connection.execute(hold_back_sql("$1"), missing_since)
     await connection.execute(_END_SIGN_INS)

@@ -12,9 +12,10 @@ from datetime import timedelta
 from typing import Any, Final, NoReturn
 from uuid import UUID
 
-from ai_platform.backup.bucket.off_server import copy_if_due
+from ai_platform.backup.bucket.off_server import copy_if_changed, copy_if_due
 from ai_platform.backup.folder import CHECK_INTERVAL, DAILY, DAY, FAILURES, BackupFolder
 from ai_platform.embedded.data_dir import DEFAULT_KEEP_BACKUPS
+from shared.config.settings import BackupSettings
 from shared.kernel.demo import DEMO_SLUGS, SELF_TEST_SHOP
 from shared.persistence.connect import connect
 
@@ -24,6 +25,10 @@ _SHOP_INTERVAL: Final = timedelta(seconds=30)
 """Between two checks while there is no shop."""
 _REQUEST_INTERVAL: Final = timedelta(minutes=1)
 """Between two looks for a request, so that a burst of them makes one upload."""
+_FIRST_RETRY: Final = timedelta(minutes=1)
+"""Soon, so that one failed upload alerts nobody."""
+_LAST_UPLOAD_TIMEOUT: Final = timedelta(seconds=45)
+"""Shorter than the ``stop_grace_period`` of Compose's ``daily-backup``."""
 _INSERT: Final = "INSERT INTO backup_schedule (due_at) VALUES (platform_now() + $1::interval)"
 _START: Final = f"{_INSERT} ON CONFLICT DO NOTHING"
 _SET_DUE: Final = f"{_INSERT} ON CONFLICT (id) DO UPDATE SET due_at = excluded.due_at"
@@ -46,15 +51,27 @@ class BackupSchedule:
 
     async def run(self) -> NoReturn:
         """Take the backups as they fall due, until cancelled."""
+        failures = 0
         while True:
             known = await self._requests()
-            if await self.check():
-                await self._wait(known)
-            else:
+            max_age = await self._check_folder()
+            failures = 0 if await self._check_bucket(max_age) else failures + 1
+
+            if max_age is None:
                 await asyncio.sleep(_SHOP_INTERVAL.total_seconds())
+            elif failures == 1:
+                await asyncio.sleep(_FIRST_RETRY.total_seconds())
+            else:
+                await self._wait(known)
 
     async def check(self) -> bool:
         """Take the backups that are due. Return false if there is no shop to back up yet."""
+        max_age = await self._check_folder()
+        await self._check_bucket(max_age)
+        return max_age is not None
+
+    async def _check_folder(self) -> timedelta | None:
+        """Write the daily file if it is due. Return `_max_age`."""
         max_age: timedelta | None = DAY
         try:
             max_age = await self._max_age()
@@ -63,12 +80,32 @@ class BackupSchedule:
             self.say(f"The daily backup failed and will be retried: {error}")
             with suppress(*FAILURES):  # without the database, the stored time passes by itself
                 await self._query(_SET_DUE, timedelta(0))
+        return max_age
+
+    async def _check_bucket(self, max_age: timedelta | None) -> bool:
+        """Upload a backup if one is due. Return false if that failed."""
         try:
             if name := await copy_if_due(self.folder.source, max_age=max_age or DAY):
                 self.say(f"Uploaded and verified the backup {name}")
         except FAILURES as error:
             self.say(f"The backup to the bucket failed and will be retried: {error}")
-        return max_age is not None
+            return False
+        return True
+
+    async def upload_last(self) -> None:
+        """Upload the latest changes before a stop, because the server may never start again."""
+        if not BackupSettings().backup_s3_bucket:
+            return
+
+        try:
+            async with asyncio.timeout(_LAST_UPLOAD_TIMEOUT.total_seconds()):
+                name = await copy_if_changed(self.folder.source)
+        except (TimeoutError, *FAILURES) as error:
+            reason = str(error) or "it took too long"
+            self.say(f"The last upload failed, so the bucket may lack the newest data: {reason}")
+            return
+        if name:
+            self.say(f"Uploaded and verified the backup {name}")
 
     async def postpone(self) -> None:
         """Allow the time for one backup, so that a stop of the whole platform raises no alert."""

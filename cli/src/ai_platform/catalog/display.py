@@ -63,7 +63,7 @@ class ImportProgress:
 
 
 def print_report(report: ImportReport, console: Console) -> None:
-    """Print the counts, how the file was read, the warnings and the first rows left out."""
+    """Print the counts, how the file was read, its problems, and what can be ordered."""
     done = (
         f"{report.created:,} created, {report.updated:,} updated, "
         f"{report.unchanged:,} unchanged, {report.failed:,} left out"
@@ -72,8 +72,17 @@ def print_report(report: ImportReport, console: Console) -> None:
     for label, text, style in _notes(report):
         # never wrapped, so that a column's name can be searched for in the output
         console.print(Text.assemble((f"{label}: ", style), text), soft_wrap=True)
-    if not report.faults:
-        return
+    if report.faults:
+        _print_faults(report, console)
+    if ready := report.readiness:
+        stopped = [
+            f"{count:,} {cause.replace('_', ' ')}" for cause, count in ready.obstacles.items()
+        ]
+        total = f"Customers can order {ready.orderable:,} of {ready.products:,} products"
+        console.print("; ".join((total, *stopped)), soft_wrap=True)
+
+
+def _print_faults(report: ImportReport, console: Console) -> None:
     table = Table(box=None, pad_edge=False, header_style="dim")
     table.add_column("row", justify="right")
     table.add_column("column")
@@ -104,6 +113,11 @@ def _notes(report: ImportReport) -> list[tuple[str, str, str]]:
         ("Layout", "" if report.layout == "generic" else report.layout, "dim"),
         ("Sheet", report.sheet or "", "dim"),
         ("Columns read", read, "dim"),
+        (
+            "Chosen by their cells",
+            ", ".join(found.column for found in report.suggestions),
+            "yellow",
+        ),
         *_not_read("Columns", report.columns_not_read),
         *_not_read("Sheets", report.sheets_not_read),
         *(("Warning", _warning(each), "yellow") for each in report.warnings),

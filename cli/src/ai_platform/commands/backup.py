@@ -85,7 +85,7 @@ def daily_backups(
     With BACKUP_S3_BUCKET, a backup is also uploaded every 15 minutes if something changed.
     The shops' owners are alerted when a backup fails, or when this command no longer runs.
     """
-    run(_guarded("daily backup", _back_up_daily(folder, keep)))
+    run(_guarded("daily backup", _back_up_daily(folder, keep), after="No more backups are taken"))
 
 
 def restore(
@@ -200,7 +200,11 @@ async def _back_up_daily(folder: Path, keep: int | None) -> None:
         _reject_media_folder(folder, source.media)
         files = BackupFolder(folder, source)
         schedule = BackupSchedule(folder=files, keep=keep, say=typer.echo)
-        await asyncio.gather(schedule.run(), ReplacementWatch(source, typer.echo).run())
+        try:
+            await asyncio.gather(schedule.run(), ReplacementWatch(source, typer.echo).run())
+        except asyncio.CancelledError:
+            await schedule.upload_last()
+            raise
 
 
 async def _restore_file(file: Path, load: _Load) -> str:
@@ -284,12 +288,14 @@ async def _restore(
     return describe_restore(restored, archive.manifest, data_dir)
 
 
-async def _guarded(verb: str, work: Coroutine[Any, Any, _T]) -> _T:
+async def _guarded(
+    verb: str, work: Coroutine[Any, Any, _T], *, after: str = "Nothing was changed"
+) -> _T:
     """Clean up on SIGTERM as on Ctrl-C, and name what the database refused."""
     import asyncpg
 
     try:
-        return await interruptible(work, f"The {verb} was interrupted. Nothing was changed")
+        return await interruptible(work, f"The {verb} was interrupted. {after}")
     except (asyncpg.PostgresError, asyncpg.InterfaceError, TimeoutError) as error:
         # only the first line: the details may quote a row
         reason = str(error).partition("\n")[0] or type(error).__name__

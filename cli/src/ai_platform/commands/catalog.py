@@ -3,7 +3,7 @@
 import json
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Literal, cast
@@ -77,6 +77,14 @@ def import_file(
         bool,
         typer.Option("--repair", help="For products: make the repairs that the report offers."),
     ] = False,
+    accept_suggestions: Annotated[
+        bool,
+        typer.Option(
+            "--accept-suggestions",
+            help="For products: choose unknown columns by their cells, read units and plain text, "
+            "and do not count new products that have no stock figure.",
+        ),
+    ] = False,
 ) -> None:
     """Import a file. Importing it again changes nothing. Exits with 1 if a row was left out."""
     from ai_platform.catalog.display import ImportProgress
@@ -84,6 +92,10 @@ def import_file(
     customers = _is_customers(context)
     if repair and customers:
         raise typer.BadParameter("only an import of products has repairs", param_hint="--repair")
+    if accept_suggestions and customers:
+        raise typer.BadParameter(
+            "only an import of products has suggestions", param_hint="--accept-suggestions"
+        )
 
     async def work() -> "ImportReport":
         options = _import_options(column or (), sheet, number_format, encoding, repair=repair)
@@ -95,7 +107,7 @@ def import_file(
                     dry_run=dry_run,
                     all_or_nothing=all_or_nothing,
                     show=progress.show,
-                    options=options,
+                    options=replace(options, accepts_suggestions=accept_suggestions),
                 )
 
     report = run(work())

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Awaitable, Callable
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -37,6 +38,12 @@ ConfigOption = Annotated[
 TemplateOption = Annotated[
     str | None, typer.Option("--template", help="The system prompt template.")
 ]
+BatchOption = Annotated[str | None, typer.Option(metavar="ID", help="The jobs of this batch.")]
+SinceOption = Annotated[
+    str | None,
+    typer.Option(metavar="TIME", help="Jobs created since: 30m, 2h, 1d or 2026-11-25T14:00."),
+]
+UntilOption = Annotated[str | None, typer.Option(metavar="TIME", help="Jobs created before this.")]
 
 
 def register(cli: typer.Typer) -> None:
@@ -72,17 +79,32 @@ def submit(
     url: UrlOption = None,
     key: KeyOption = None,
     data_dir: DataDirOption = None,
+    agent_config: Annotated[
+        str | None, typer.Option(help="With --multi: the name of the agent configurations.")
+    ] = None,
+    fallback_on_error: Annotated[
+        bool,
+        typer.Option(
+            "--fallback-on-error",
+            help="With --multi: the fallback agent answers after a provider's final error.",
+        ),
+    ] = False,
 ) -> None:
     """Submit a prompt and print the job's id.
 
     With --watch, wait for the result and exit with 1 if the job does not complete.
     """
+    if multi and template is not None:
+        typer.echo("--multi ignores --template. Choose templates with --agent-config.", err=True)
+
     job: dict[str, Any] = {
         "prompt": _standard_input() if prompt == "-" else prompt,
         "config_name": config,
         "template_name": template,
         "pipeline": "multi" if multi else None,
         "needs_moderation": moderation if multi else None,
+        "agent_config_name": agent_config,
+        "fallback_on_error": fallback_on_error or None,
         "variables": _pairs(var, "--var"),
         "metadata": _pairs(metadata, "--metadata"),
         "priority": priority,
@@ -160,13 +182,39 @@ def cancel(
 
 @_jobs.command("retry")
 def retry(
-    job: JobArgument,
-    watch: WatchOption = False,
+    job: Annotated[str | None, typer.Argument(metavar="JOB", help="The job's id.")] = None,
+    watch: Annotated[
+        bool, typer.Option("--watch", "-w", help="Wait, and show the result or the progress.")
+    ] = False,
     url: UrlOption = None,
     key: KeyOption = None,
     data_dir: DataDirOption = None,
+    failed: Annotated[
+        bool, typer.Option("--failed", help="Retry all failed jobs of --batch or --since.")
+    ] = False,
+    batch: BatchOption = None,
+    since: SinceOption = None,
+    until: UntilOption = None,
+    error_code: Annotated[
+        str | None, typer.Option(help="Only jobs that failed with this code.")
+    ] = None,
 ) -> None:
-    """Resubmit a finished job as a new job, and print its id."""
+    """Resubmit a finished job as a new job, and print its id.
+
+    With --failed, resubmit the failed jobs of a batch or a period. That is safe to repeat: a job
+    that has been retried is skipped, unless its retry has failed too.
+    """
+    from ai_platform.jobs.retries import retry_selection, selection_of
+
+    if failed and job is None:
+        selection = selection_of(batch, since, until)
+        retry_all = partial(
+            retry_selection, selection=selection, error_code=error_code, watch=watch
+        )
+        with_client(retry_all, url, key, data_dir)
+        return
+    if job is None or any((failed, batch, since, until, error_code)):
+        raise typer.BadParameter("give either JOB, or --failed with --batch or --since")
 
     async def work(client: "JobsClient") -> None:
         new_job = await client.retry(job)
@@ -174,6 +222,27 @@ def retry(
             await _watch(client, new_job["job_id"], as_json=False)
         else:
             typer.echo(new_job["job_id"])
+
+    with_client(work, url, key, data_dir)
+
+
+@_jobs.command("results")
+def results(
+    batch: BatchOption = None,
+    since: SinceOption = None,
+    until: UntilOption = None,
+    url: UrlOption = None,
+    key: KeyOption = None,
+    data_dir: DataDirOption = None,
+) -> None:
+    """Print the jobs of a batch or a period as JSON lines, each as its newest retry."""
+    from ai_platform.jobs.retries import selection_of
+
+    selection = selection_of(batch, since, until)
+
+    async def work(client: "JobsClient") -> None:
+        async for result in client.results(selection):
+            typer.echo(json.dumps({"original_job_id": result["original_job_id"], **result["job"]}))
 
     with_client(work, url, key, data_dir)
 
@@ -198,6 +267,10 @@ def batch(
     url: UrlOption = None,
     key: KeyOption = None,
     data_dir: DataDirOption = None,
+    retry_failed: Annotated[
+        bool,
+        typer.Option("--retry-failed", help="Retry the failed jobs and replace their results."),
+    ] = False,
 ) -> None:
     """Run every job in a JSONL file.
 
@@ -218,7 +291,7 @@ def batch(
     async def work(client: "JobsClient") -> None:
         nonlocal tally
         with ExitStack() as files:
-            ledger = BatchFiles.open(file, out, files)
+            ledger = BatchFiles.open(file, out, files, retry_failed=retry_failed)
             progress = files.enter_context(BatchProgress(len(lines), begun=len(ledger.ended)))
             tally = await run_batch(
                 client, lines, ledger, at_once=at_once, defaults=defaults, show=progress.show

@@ -10,12 +10,12 @@ from ai_platform.errors import root_cause
 from shared.config.settings import DatabaseSettings, PlatformSettings
 from shared.health.checks import read_health
 from shared.health.models import ModelRetirement
-from shared.health.problems import Problem, ProblemKind, Severity
+from shared.health.problems import Problem, ProblemKind
+from shared.health.waha_age import WahaAge
 from shared.messaging.status import queue_status
 from shared.persistence.database import DatabaseUnavailable, open_database
 
 _QUEUE_PROBLEMS = (ProblemKind.REPLIES_STALLED, ProblemKind.TASKS_STALLED)
-_STILL_WORKS = (ProblemKind.DISK_LOW, ProblemKind.RESTORE_UNREVIEWED)
 
 
 async def check_health(
@@ -24,12 +24,12 @@ async def check_health(
     """Return a finding for each problem, those of the queues first."""
     try:
         async with open_database(DatabaseSettings(database_url=SecretStr(url))) as database:
-            problems = (await read_health(database, media_dir, settings)).of_all_shops()
+            health = await read_health(database, media_dir, settings, waha_age=WahaAge())
             dead = sum(each.dead for each in await queue_status(database))
     except (DatabaseUnavailable, DBAPIError) as error:
         return [note("Health", f"cannot be read ({root_cause(error)})")]
     # `check_models` reports retirements, also of the models that no shop chats with
-    problems = [each for each in problems if not isinstance(each, ModelRetirement)]
+    problems = [each for each in health.of_all_shops() if not isinstance(each, ModelRetirement)]
     queues = [_finding("Queues", each) for each in problems if each.kind in _QUEUE_PROBLEMS]
     if dead:
         queues += [note("Queues", f"{dead} failed permanently: see ai-platform dead-letters list")]
@@ -44,6 +44,5 @@ async def check_queues(url: str) -> Finding:
 
 def _finding(subject: str, problem: Problem) -> Finding:
     title, effect, action = problem.wording("en")
-    still_works = problem.kind in _STILL_WORKS or problem.kind.is_about_feed
-    is_note = problem.kind.severity is Severity.ADVICE or still_works
-    return (note if is_note else failed)(subject, f"{title} ({problem.detail}). {effect} {action}")
+    report = failed if problem.kind.fails_doctor else note
+    return report(subject, f"{title} ({problem.detail}). {effect} {action}")

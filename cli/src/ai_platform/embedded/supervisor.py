@@ -56,6 +56,8 @@ class Supervisor:
         self._postgres: EmbeddedPostgres | None = None
         self._valkey: EmbeddedValkey | None = None
         self._backups: AutomaticBackups | None = None
+        self._owes_upload = False
+        self._last_upload: asyncio.Task[None] | None = None
         self._runtime_dir = runtime_dir(options.data_dir.path)
         self._started_at = time.monotonic()
 
@@ -75,6 +77,7 @@ class Supervisor:
         def stop() -> None:
             if main_task.cancelling():  # asked twice: do not wait for the drain
                 self._kill_services()
+                self._skip_last_upload()
             else:
                 main_task.cancel()
                 self._screen.note("Stopping")
@@ -109,6 +112,7 @@ class Supervisor:
             self._announce(addresses, demo, setup_link)
             if self._backups is not None:
                 self._spawn(self._backups.run_daily())
+                self._owes_upload = True
             if days := RetentionSettings().retention_logs_days:
                 self._spawn(expire_logs(self._options.data_dir.logs, days, say=self._screen.note))
             await asyncio.gather(*self._tasks)
@@ -273,11 +277,21 @@ class Supervisor:
         for process in self._services:
             process.kill()
 
+    def _skip_last_upload(self) -> None:
+        self._owes_upload = False
+        if self._last_upload is not None:
+            self._last_upload.cancel()
+
     async def _stop(self) -> None:
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
         await asyncio.gather(*(process.stop() for process in self._services))
+
+        if self._backups is not None and self._owes_upload:
+            self._last_upload = asyncio.create_task(self._backups.schedule().upload_last())
+            await asyncio.wait([self._last_upload])  # the servers stop however it ends
+
         for server in self._servers:
             await server.stop()
         shutil.rmtree(self._runtime_dir, ignore_errors=True)

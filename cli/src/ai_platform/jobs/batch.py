@@ -121,10 +121,13 @@ class BatchFiles:
     ended: dict[int, Json]
     _journal: IO[bytes] = field(repr=False)
     _results: IO[bytes] = field(repr=False)
+    retry_failed: bool = False
 
     @classmethod
-    def open(cls, source: Path, out: Path, files: ExitStack) -> Self:
+    def open(cls, source: Path, out: Path, files: ExitStack, *, retry_failed: bool = False) -> Self:
         """Start a run, or resume the one in these files.
+
+        With ``retry_failed``, the results of failed jobs are removed, so their lines run again.
 
         Raises:
             CommandFailed: the files belong to another input, or the results have no journal.
@@ -134,7 +137,6 @@ class BatchFiles:
         if out.exists() and out.stat().st_size and not journal.exists():
             raise CommandFailed(f"{out} is there already; choose another --out")
         writing_journal, entries = _open(journal, files)
-        writing_results, results = _open(out, files)
         if entries:
             head, *rest = entries
             if head.get("source_sha256") != digest:
@@ -146,6 +148,10 @@ class BatchFiles:
             rest = []
             _append(writing_journal, head)
             os.fsync(writing_journal.fileno())  # the run id must be durable before any submission
+
+        if retry_failed:
+            _remove_failed(out)
+        writing_results, results = _open(out, files)
         return cls(
             run=head["run"],
             jobs={entry["line"]: entry["job_id"] for entry in rest if "job_id" in entry},
@@ -153,6 +159,7 @@ class BatchFiles:
             ended={result["line"]: result for result in results},
             _journal=writing_journal,
             _results=writing_results,
+            retry_failed=retry_failed,
         )
 
     def key(self, line: Line) -> str:
@@ -219,6 +226,8 @@ async def run_batch(
 
 async def _run_line(client: JobsClient, line: Line, ledger: BatchFiles, defaults: Json) -> Json:
     job_id = ledger.jobs.get(line.number)
+    if job_id is not None and ledger.retry_failed:
+        job_id = await _ensure_retried(client, line, ledger)
     if job_id is None:
         try:
             job_id = await _ensure_submitted(client, line, ledger, defaults)
@@ -228,6 +237,22 @@ async def _run_line(client: JobsClient, line: Line, ledger: BatchFiles, defaults
             return {"status": "REFUSED", "error": {"code": error.code, "detail": error.detail}}
         ledger.accepted(line, job_id)
     return await client.ended(job_id)
+
+
+async def _ensure_retried(client: JobsClient, line: Line, ledger: BatchFiles) -> str | None:
+    """Return the id of the line's newest job, or of a retry if that fails.
+
+    A retry keeps the line's marker, so one that was made in another way is found too. Returns
+    ``None`` if retention has removed the line's jobs.
+    """
+    job_id = await client.find(LINE_METADATA_KEY, ledger.key(line))
+    if job_id is None:
+        return None
+
+    if (await client.ended(job_id))["status"] == "FAILED":
+        job_id = str((await client.retry_once(job_id))["job_id"])
+    ledger.accepted(line, job_id)
+    return job_id
 
 
 async def _ensure_submitted(
@@ -247,12 +272,27 @@ async def _ensure_submitted(
     except RequestRejected as error:
         if error.code != "outcome_unknown":
             raise
-    # an earlier request was interrupted long ago: its job either exists or never will
+    # a server of 0.5.0 or older was interrupted long ago: the job either exists or never will
     found = await client.find(LINE_METADATA_KEY, key)
     if found is None:
         new_key = f"{key}-{uuid4().hex}"
         found = str((await client.submit_with_retry(job, key=new_key))["job_id"])
     return found
+
+
+def _remove_failed(out: Path) -> None:
+    """Rewrite the results without those of failed jobs. A crash leaves the old file whole."""
+    rewritten = out.with_name(out.name + ".rewriting")
+    with ExitStack() as files:
+        _, results = _open(out, files)
+        file, _ = _open(rewritten, files)
+        file.truncate(0)
+        rewritten.chmod(out.stat().st_mode)
+        for result in results:
+            if result["status"] != "FAILED":
+                _append(file, result)
+        os.fsync(file.fileno())
+    rewritten.replace(out)
 
 
 def _open(path: Path, files: ExitStack) -> tuple[IO[bytes], list[Json]]:

@@ -5,6 +5,7 @@ import json
 import time
 from collections.abc import AsyncIterator, Mapping
 from typing import Any
+from uuid import uuid4
 
 import httpx2
 
@@ -17,7 +18,7 @@ _LONG_POLL = 30
 _MAX_STREAM_FAILURES = 8
 _MAX_RETRY_DELAY = 4.0
 _RETRY_TIMEOUT = 180.0
-"""In seconds. The idempotency key of an interrupted request is released after one minute."""
+"""In seconds. Long enough for a server to restart."""
 FINAL = frozenset({"COMPLETED", "FAILED", "CANCELLED"})
 
 
@@ -76,7 +77,7 @@ class JobsClient:
         )
 
     async def find(self, name: str, value: str) -> str | None:
-        """Return the id of a job with this metadata value, if any."""
+        """Return the id of the newest job with this metadata value, if any."""
         query = {f"metadata.{name}": value, "limit": 1}
         page = await self._request_with_retries("GET", "/v1/jobs", params=query)
         return str(page["data"][0]["job_id"]) if page["data"] else None
@@ -108,6 +109,37 @@ class JobsClient:
 
     async def retry(self, job_id: str) -> Json:
         return await self._request("POST", f"/v1/jobs/{job_id}/retry")
+
+    async def retry_once(self, job_id: str) -> Json:
+        """Retry a job. Repeating the call returns the same new job."""
+        headers = {"Idempotency-Key": f"retry-{job_id}"}
+        return await self._request_with_retries("POST", f"/v1/jobs/{job_id}/retry", headers=headers)
+
+    async def retry_failed(self, request: Json) -> Json:
+        """Retry up to 1000 failed jobs of a batch or a period."""
+        headers = {"Idempotency-Key": uuid4().hex}
+        return await self._request_with_retries(
+            "POST", "/v1/jobs/retry", json=request, headers=headers
+        )
+
+    async def server_time(self, selection: Json) -> str:
+        """Return the server's time. Fails at once if it is away or rejects the selection."""
+        return str((await self._request("GET", "/v1/jobs/progress", params=selection))["as_of"])
+
+    async def progress(self, selection: Json) -> Json:
+        return await self._request_with_retries("GET", "/v1/jobs/progress", params=selection)
+
+    async def results(self, selection: Json) -> AsyncIterator[Json]:
+        """Yield each job of a batch or a period with its newest retry."""
+        query = selection | {"limit": 200}
+        page = await self._request("GET", "/v1/jobs/results", params=query)
+        while True:
+            for result in page["data"]:
+                yield result
+            if page["next_cursor"] is None:
+                return
+            query["cursor"] = page["next_cursor"]
+            page = await self._request_with_retries("GET", "/v1/jobs/results", params=query)
 
     async def events(self, job_id: str) -> AsyncIterator[tuple[str, Json]]:
         """Yield server-sent events as (name, data) until the job ends, reconnecting on errors."""
@@ -191,4 +223,6 @@ def _is_temporary(error: CommandFailed) -> bool:
     """Return whether the request may succeed if it is retried."""
     if not isinstance(error, RequestRejected):
         return True  # no response
+    if error.code == "llm_budget_spent":
+        return False  # it lasts until the next day
     return error.status in (429, 503) or error.code == "request_in_progress"

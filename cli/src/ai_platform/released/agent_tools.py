@@ -20,14 +20,18 @@ from commerce_agent.application.queries.conversation_queries import SourceRow
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.replies import FactKind
-from commerce_agent.infrastructure.llm.tools.arguments import Handle, OrderNumber, ToolArguments
+from commerce_agent.infrastructure.llm.tools.arguments import (
+    Handle,
+    OrderNumber,
+    Quantity,
+    ToolArguments,
+)
 from commerce_agent.infrastructure.llm.tools.order_tools import (
     AddLines,
     BasketChange,
     LineCode,
     LineNote,
     Options,
-    Quantity,
 )
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from shared.kernel import limits

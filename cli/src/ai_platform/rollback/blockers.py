@@ -27,17 +27,35 @@ from commerce_agent.domain.services.delivery.regions import official_regions
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
 from commerce_agent.infrastructure.persistence.bank_lines.tables import bank_lines
 from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcasts
-from commerce_agent.infrastructure.persistence.orders.tables import order_lines, orders
+from commerce_agent.infrastructure.persistence.orders.tables import (
+    order_lines,
+    orders,
+    stock_movements,
+)
 from commerce_agent.infrastructure.persistence.payments.tables import (
     ledger_entries,
     payments,
     unmatched_proofs,
 )
+from commerce_agent.infrastructure.persistence.proposals.tables import proposals
 from commerce_agent.infrastructure.persistence.returns.tables import returns
-from commerce_agent.infrastructure.persistence.tables import conversations, customers, variants
+from commerce_agent.infrastructure.persistence.tables import (
+    conversations,
+    customers,
+    products,
+    variants,
+)
 from commerce_agent.infrastructure.persistence.tenants.members import memberships
+from shared.channels.notices import NOTICE_CHECK_TASK
 from shared.health.restores import HAS_OPEN_REVIEW_SQL
-from shared.persistence.tables import channels, installation, tenants
+from shared.persistence.tables import (
+    bank_feeds,
+    channels,
+    installation,
+    jobs,
+    queue_messages,
+    tenants,
+)
 from shared.standby.gate import InstallationState
 
 OLDEST_TESTED: Final = "0109"
@@ -45,7 +63,8 @@ OLDEST_TESTED: Final = "0109"
 SAFE_REVISIONS: Final = frozenset(
     """0112 0115 0118 0119 0120 0122 0123 0125 0126 0127 0128 0129 0130 0131 0132 0133
     0134 0135 0137 0139 0140 0141 0142 0143 0146 0148 0150 0151 0152 0153 0154
-    0155 0156 0157 0159 0160 0161 0164""".split()  # noqa: SIM905
+    0155 0156 0157 0159 0160 0161 0164 0168 0169 0171
+    0173 0174 0176 0177 0178 0179 0181""".split()  # noqa: SIM905
 )
 """An older release ignores and keeps what these add."""
 
@@ -76,6 +95,7 @@ def _has_misread_region() -> ColumnElement[bool]:
     return and_(_has(rules, "$.official_names"), places.has_any(literal(names, ARRAY(Text))))
 
 
+_OPTION_COUNT: Final = "$.**.options[*].count"
 _TODAY: Final = cast(func.timezone(tenants.c.timezone, func.platform_now()), Date)
 _HAS_DEMO_MODEL: Final[ColumnElement[bool]] = literal_column(
     """(SELECT l.provider = 'offline' FROM llm_configs l
@@ -172,4 +192,35 @@ BLOCKERS: Final = (
     Blocker("0163", "Orders in progress at agreed prices", "correct them at the catalogue's prices",
             _has(orders.c.terms, "$.sheets[*].agreed") & orders.c.status.in_(IN_PROGRESS_STATUSES),
             "Complete or cancel them."),
+    Blocker("0165", "Option groups with an exact number", "accept any number of choices",
+            _has(products.c.option_groups, "$[*].exactly"), "Clear their number to choose."),
+    Blocker("0165", "Order lines with a counted option", "fail to read their orders",
+            _has(order_lines.c.options, "$[*].count")),
+    Blocker("0165", "Orders with a counted option in a request or a bill", "count it once",
+            _has(orders.c.requested, _OPTION_COUNT) | _has(orders.c.terms, _OPTION_COUNT)),
+    Blocker("0165", "Proposals with a counted option", "charge it once",
+            _has(proposals.c.content, _OPTION_COUNT) & (proposals.c.status == "open"),
+            "Accept or dismiss them."),
+    Blocker("0165", "Variants that are sold in fractions", "sell a step as a whole piece",
+            variants.c.steps_per_unit > 1, "Delete them, unless they have been ordered."),
+    Blocker("0166", "Goods that are sold out today", "sell them",
+            variants.c.sold_out_until > func.platform_now(),
+            "Wait until the shop's midnight, or make them available again."),
+    Blocker("0167", "Variants that are packs", "show them as sold out",
+            variants.c.pack_sku.is_not(None), "End the packs, and count their stock."),
+    Blocker("0167", "Order lines of a pack", "move the wrong variant's stock",
+            order_lines.c.pack_sku.is_not(None)),
+    Blocker("0167", "Exchanges for a pack", "fail to read them",
+            _has(returns.c.lines, "$[*].wanted.pack")),
+    Blocker("0167", "Stock movements between variants", "fail to show the history",
+            stock_movements.c.kind == "repacked"),
+    Blocker("0170", "Bank feeds with an unreadable line", "fail to read their state",
+            bank_feeds.c.problem == "feed_unreadable_line", "Disconnect Moota."),
+    Blocker("0172", "Opening balances of customers", "count them as sales",
+            orders.c.is_opening_balance.is_(True)),
+    Blocker("0175", "Order notices that wait for their check", "send them unchecked",
+            queue_messages.c.kind == NOTICE_CHECK_TASK, "Let the workers run for a minute."),
+    Blocker("0180", "Unfinished jobs with agent_config_name or fallback_on_error", "ignore both",
+            (jobs.c.agent_config_name.is_not(None) | jobs.c.fallback_on_error)
+            & jobs.c.finished_at.is_(None), "Let them finish, or cancel them."),
 )  # fmt: skip

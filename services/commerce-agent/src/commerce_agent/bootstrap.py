@@ -21,6 +21,7 @@ from commerce_agent.application.ports.channels import (
     ChannelServers,
 )
 from commerce_agent.application.ports.delivery import CourierGateways
+from commerce_agent.application.ports.imports.list_reader import ListReader
 from commerce_agent.application.ports.inbound import Transcriber
 from commerce_agent.application.ports.knowledge import Embedder
 from commerce_agent.application.ports.model_health import ShopModels
@@ -51,6 +52,10 @@ from commerce_agent.application.services.custom_tools import CustomToolCaller
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.delivery import DeliveryService, DeliverySettings
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
+from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+from commerce_agent.application.services.imports.reading.models import ReadingModelSource
+from commerce_agent.application.services.imports.reading.service import ListReading
+from commerce_agent.application.services.imports.runner import SheetImport
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
@@ -103,6 +108,7 @@ from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
 from commerce_agent.infrastructure.images.matcher import OrbImageMatcher
+from commerce_agent.infrastructure.imports.formats import text_of
 from commerce_agent.infrastructure.map_links import HttpMapLinkResolver
 from commerce_agent.infrastructure.moota import MootaClient
 from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
@@ -114,6 +120,7 @@ from commerce_agent.infrastructure.persistence.channels.history import SqlRestor
 from commerce_agent.infrastructure.persistence.conversations.locations import SqlLocationFinder
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.conversations.speech_hints import load_speech_hints
+from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.knowledge.search import (
     SqlKnowledgeIndex,
     SqlVectorStore,
@@ -124,6 +131,7 @@ from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDeliveryRepository
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlEventFanOut
+from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 from commerce_agent.infrastructure.shop_transcription import ShopTranscriber
 from commerce_agent.infrastructure.smtp import SmtpMailer
 from commerce_agent.infrastructure.transcription import open_transcriber
@@ -138,6 +146,7 @@ from commerce_agent.infrastructure.whatsapp_cloud import (
 from commerce_agent.interface.handlers.routes import (
     bank_line_routes,
     broadcast_routes,
+    list_reading_routes,
     reading_routes,
     shipment_routes,
     spare_routes,
@@ -150,6 +159,7 @@ from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.channels.capabilities import ChannelKind
 from shared.config.settings import PlatformSettings
+from shared.health.service_failures import service_watch
 from shared.kernel.clock import utc_now
 from shared.media.folder import MediaStore
 from shared.media.open import open_media
@@ -208,7 +218,7 @@ async def build(
         conversations = ConversationService(
             partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
         )
-        receipts = reasons = ai_tests = models = reader = None
+        receipts = reasons = ai_tests = models = reader = lists = None
         if agent is None:
             built = await opened.enter_async_context(
                 _open_agent(
@@ -223,7 +233,7 @@ async def build(
                     couriers,
                 )
             )
-            agent, receipts, reasons, ai_tests, models, reader = built
+            agent, receipts, reasons, ai_tests, models, reader, lists = built
         yield assemble(
             settings,
             work,
@@ -241,6 +251,7 @@ async def build(
             ai_tests=ai_tests,
             models=models,
             reader=reader,
+            lists=lists,
         )
 
 
@@ -263,6 +274,7 @@ def assemble(
     ai_tests: AiTestRunner | None = None,
     models: ShopModels | None = None,
     reader: ChatReader | None = None,
+    lists: ListReading | None = None,
 ) -> Container:
     """Wire the services and task routes from already opened resources."""
     database = work.database
@@ -274,7 +286,8 @@ def assemble(
     allow_hosts = settings.security.outbound_allow_hosts
     waha = WahaChannelServers(keys, settings.outbound_hosts, _WAHA_LOOKUP_TIMEOUT)
     servers = servers or waha
-    media = open_media(settings.http.media_dir, settings.bucket)
+    watch = service_watch(database)
+    media = open_media(settings.http.media_dir, settings.bucket, watch)
     sender = sender or HttpCallbackSender(allow_hosts)
     couriers = couriers or HttpCourierGateways.of(settings)
     files = files or _channel_files(waha, database)
@@ -299,12 +312,13 @@ def assemble(
         announcements=announcements,
         of_shop=partial(ShopTranscriber, database, keys, settings),
         hints=partial(load_speech_hints, database),
+        watch=watch,
     )
 
     checks = PaymentStatusSync(uow, gateways, StoredQrImages(media))
     payments = PaymentService(uow, gateways, checks, rng)
     bank_lines = BankLineService(uow, rng)
-    shipments = ShipmentSync(uow, DeliverySettings(uow, keys, couriers))
+    shipments = ShipmentSync(uow, DeliverySettings(uow, keys, couriers, watch))
     callbacks = CallbackService(
         SqlDeliveryRepository(database, keys), sender, CallLimiter(rng), rng
     )
@@ -321,6 +335,7 @@ def assemble(
     routes = _staff_routes(settings, database, keys, sender)
     routes |= broadcast_routes(BroadcastRunner(uow, rng), join)
     routes |= reading_routes(readings, join)
+    routes |= list_reading_routes(lists, join)
     routes |= bank_line_routes(bank_lines)
     routes |= shipment_routes(shipments, join)
     routes[INDEX_IMAGES_TASK] = Route(handle=matcher.handle, is_background=True)
@@ -350,7 +365,7 @@ def assemble(
         follow_up=OrderFollowUp(uow, announcements),
         join=join,
         documents=DocumentImport(uow, IsolatedDocumentReader(allow_hosts)),
-        embeddings=EmbeddingUpdate(uow, SqlVectorStore(database), embedder),
+        embeddings=EmbeddingUpdate(uow, SqlVectorStore(database), embedder, watch),
     )
 
     return Container(
@@ -442,11 +457,12 @@ async def _open_agent(
     embedder: Embedder | None,
     couriers: CourierGateways,
 ) -> AsyncIterator[
-    tuple[ShopAgent, ReceiptReader, ReasonReader, AiTestRunner, ShopModels, ChatReader]
+    tuple[ShopAgent, ReceiptReader, ReasonReader, AiTestRunner, ShopModels, ChatReader, ListReading]
 ]:
     from commerce_agent.infrastructure.ai_tests.player import AiTestPlayer
     from commerce_agent.infrastructure.llm.budgeted_model import BudgetedModel
     from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
+    from commerce_agent.infrastructure.llm.list_reader import ModelListReader
     from commerce_agent.infrastructure.llm.lost_reason import ask_lost_reason
     from commerce_agent.infrastructure.llm.proposals.reader import ModelChatReader
     from commerce_agent.infrastructure.llm.receipt_reader import ModelReceiptReader
@@ -467,7 +483,8 @@ async def _open_agent(
         endpoints = HttpToolEndpoints(settings.security.outbound_allow_hosts)
         opened.push_async_callback(endpoints.aclose)
         uow = partial(SqlUnitOfWork, database)
-        media = open_media(settings.http.media_dir, settings.bucket)
+        watch = service_watch(database)
+        media = open_media(settings.http.media_dir, settings.bucket, watch)
         model_settings = SqlLLMSettingsSource(database, keys)
         agent = shop_agent(
             database,
@@ -476,9 +493,9 @@ async def _open_agent(
             model_settings,
             lambda executors: CRMLangGraphRunner(models.caller, executors, media=media),
             embedder=embedder,
-            shipping=DeliveryService(uow, DeliverySettings(uow, keys, couriers)),
+            shipping=DeliveryService(uow, DeliverySettings(uow, keys, couriers, watch)),
             media=media,
-            tool_caller=CustomToolCaller(uow, keys, endpoints),
+            tool_caller=CustomToolCaller(uow, keys, endpoints, watch),
         )
 
         @asynccontextmanager
@@ -513,7 +530,24 @@ async def _open_agent(
             media=media,
         )
         reasons = partial(ask_lost_reason, spare)
-        yield agent, ModelReceiptReader(model), reasons, runner, shop_models, reader
+        lists = _list_reading(database, model_settings, ModelListReader(database, models.caller))
+        yield agent, ModelReceiptReader(model), reasons, runner, shop_models, reader, lists
+
+
+def _list_reading(
+    database: Database, settings: LLMSettingsSource, reader: ListReader
+) -> ListReading:
+    uow = partial(SqlUnitOfWork, database)
+    imports = SheetImport(uow, SqlUnitOfWork.joining)
+    return ListReading(
+        uow=uow,
+        store=SqlImportStore(database),
+        sheets=CatalogueSheets(SpreadsheetFiles(), imports, SqlProductQueries(database), utc_now),
+        models=ReadingModelSource(uow, settings),
+        reader=reader,
+        pdfs=IsolatedDocumentReader(),
+        text_of=text_of,
+    )
 
 
 def shop_agent(

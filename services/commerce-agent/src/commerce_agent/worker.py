@@ -18,11 +18,15 @@ from functools import partial
 import structlog
 from sqlalchemy.exc import DBAPIError
 
+from commerce_agent.application import tasks
 from commerce_agent.bootstrap import Container, build
+from commerce_agent.infrastructure.persistence.channels.downtime import DowntimeCheck
 from commerce_agent.infrastructure.persistence.retention import SqlRetention, retention_days
+from shared.channels.notices import NOTICE_CHECK_TASK
 from shared.config.settings import PlatformSettings
 from shared.kernel.errors import Unavailable
 from shared.messaging.consume import consume
+from shared.messaging.heartbeats import WEBHOOK_BEAT_INTERVAL
 from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
 from shared.observability.heartbeat import heartbeat
@@ -51,6 +55,14 @@ BUSY_REPORT_SWEEP_INTERVAL: Final = timedelta(seconds=15)
 REPORT_SWEEP_INTERVAL: Final = timedelta(hours=1)
 RECONCILIATION_SWEEP_INTERVAL: Final = timedelta(minutes=15)
 TEMPLATE_SWEEP_INTERVAL: Final = timedelta(minutes=15)
+_TIMED_TASKS: Final = (
+    tasks.EXPIRE_TASK,
+    tasks.NOTIFICATION_TASK,
+    tasks.DUE_FOLLOW_UP_TASK,
+    tasks.REPAIR_TASK,
+    NOTICE_CHECK_TASK,
+)
+"""The tasks that go by a number's ``heard_until``."""
 
 
 async def serve(
@@ -71,12 +83,18 @@ async def serve(
 
 async def run(container: Container, settings: PlatformSettings, stop: asyncio.Event) -> None:
     """Consume and sweep until ``stop`` is set."""
+    downtime = DowntimeCheck(container.work.database)
+    routes = {
+        kind: downtime.before(route) if kind in _TIMED_TASKS else route
+        for kind, route in container.routes.items()
+    }
+
     async with asyncio.TaskGroup() as group:
         group.create_task(
             consume(
                 container.work.queue,
                 [Queue.CRM_TASKS],
-                container.routes,
+                routes,
                 stop=stop,
                 settings=settings.queue,
             )
@@ -89,6 +107,7 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
             return await retention.remove_expired(is_stopping=stop.is_set)
 
         for sweep, interval, routine in (
+            (downtime.hold_numbers_back, WEBHOOK_BEAT_INTERVAL, False),
             (sweeper.restore_lost_work, every, False),
             (sweeper.look_after_jobs, every, False),
             (sweeper.refresh_orders, every, True),

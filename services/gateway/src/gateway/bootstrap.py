@@ -15,6 +15,7 @@ from commerce_agent.infrastructure.alerts.sender import AlertSender
 from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
 from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from commerce_agent.infrastructure.smtp import SmtpMailer
 from commerce_agent.infrastructure.webhooks import HttpCallbackSender
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.defaults import DefaultChannel, DefaultPaymentAccount
@@ -36,6 +37,7 @@ from gateway.wiring.webhooks import build_webhooks
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.config.settings import DatabaseSettings, PlatformSettings
+from shared.health.service_failures import service_watch
 from shared.inbox import InboxWriter
 from shared.media.open import open_media
 from shared.messaging.waker import open_waker
@@ -81,7 +83,7 @@ async def build(
             ciphers=TenantCiphers(database, keys),
             database=database,
             cache=cache,
-            media=open_media(settings.http.media_dir, settings.bucket),
+            media=open_media(settings.http.media_dir, settings.bucket, service_watch(database)),
             addresses=PublicAddresses(settings.http.base_url),
             gateways=gateways,
             semantic=semantic_search(database, embedder),
@@ -91,7 +93,10 @@ async def build(
         jobs = build_jobs(resources)
         conversations = build_conversations(resources)
         commerce = build_commerce(resources)
-        alerts = HealthAlerts(AlertSender(database, keys, push, settings.http.base_url))
+        alerts = HealthAlerts(
+            AlertSender(database, keys, push, settings.http.base_url),
+            mailer=SmtpMailer(database, keys, settings.email) if settings.email.smtp_host else None,
+        )
         core = container.CoreServices(
             settings=settings,
             stopping=stopping,

@@ -43,7 +43,7 @@ from gateway.wiring.container import Container
 from shared.config.env_file import load_env_file
 from shared.config.settings import PlatformSettings
 from shared.messaging.cancellation import cancel_and_wait
-from shared.messaging.heartbeats import record_gateway_start
+from shared.messaging.heartbeats import beat_for_webhooks, record_gateway_start
 from shared.observability import logging
 from shared.observability.heartbeat import heartbeat
 from shared.observability.process import run_service
@@ -191,7 +191,10 @@ async def _monitor(container: Container) -> AsyncIterator[None]:
     settings = container.settings
     await record_gateway_start(database)
     async with watch_state(database):
-        tasks = [asyncio.create_task(container.health.watch())]
+        tasks = [
+            asyncio.create_task(container.health.watch()),
+            asyncio.create_task(beat_for_webhooks(database), name="heartbeat-webhooks"),
+        ]
         if url := settings.observability.heartbeat_url:
             tasks.append(
                 asyncio.create_task(call_monitor(database, settings, url.get_secret_value()))

@@ -21,6 +21,7 @@ from shared.alerts import WHATSAPP_ALERT_TASK
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
 from shared.config.settings import PlatformSettings
+from shared.health.service_failures import service_watch
 from shared.media.open import open_media
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Route
@@ -73,6 +74,7 @@ def make_routes(
     timeouts = SendTimeouts.of(
         unknown=settings.conversation.unknown_send_seconds, call=settings.waha.waha_timeout_seconds
     )
+    watch = service_watch(database)
     directory = ChannelDirectory(
         database=database,
         cache=cache,
@@ -80,7 +82,7 @@ def make_routes(
         transport=transport,
         call_timeout=timeouts.call,
         media_from=settings.http.base_url,
-        media=OutgoingMedia(open_media(settings.http.media_dir, settings.bucket)),
+        media=OutgoingMedia(open_media(settings.http.media_dir, settings.bucket, watch)),
         monotonic=monotonic,
     )
     handler = SendHandler(
@@ -97,6 +99,7 @@ def make_routes(
         monotonic=monotonic,
         sleep=sleep,
         random=random or Random(),
+        watch=watch,
     )
     return {
         "send": Route(handle=handler.handle, give_up=give_up, deadline=_DEADLINE),

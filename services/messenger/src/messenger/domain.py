@@ -10,6 +10,7 @@ from uuid import UUID
 
 from shared.channels.capabilities import Capabilities, capabilities_of
 from shared.channels.choices import Choices
+from shared.channels.send_events import SendCancelled, SendEvent, SendFailed, SendSent, SendUnclear
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 
@@ -72,6 +73,13 @@ class OutgoingMessage:
     """The chat has an AI mode, so the owner relies on her phone's unread marks and sounds."""
     needs_staff: bool = False
     """The customer waits for staff. It is read only for a chat that has a mode."""
+    is_order_notice: bool = False
+    """It outlives an outage, and leaves only while it matches its order."""
+    awaits_history: bool = False
+    """An automatic follow-up whose customer may have written what the number has yet to hear.
+
+    It stops waiting once it would hold up a reply or a notice.
+    """
 
     @property
     def capabilities(self) -> Capabilities:
@@ -202,37 +210,6 @@ def resend_delay(age: timedelta, random: Random) -> timedelta:
     """Return the retry delay of an unsent message: half its age, 5 to 60 s, with jitter."""
     duration = min(max(age / 2, timedelta(seconds=5)), timedelta(seconds=60))
     return duration * random.uniform(0.8, 1.2)
-
-
-@dataclass(frozen=True, kw_only=True, slots=True)
-class SendEvent(DomainEvent):
-    """The base event for a state change of an outgoing message."""
-
-    send_id: UUID
-    conversation_id: UUID
-    channel_id: UUID
-    kind: str
-    error_code: str | None = None
-
-
-@dataclass(frozen=True, kw_only=True, slots=True)
-class SendSent(SendEvent):
-    name: ClassVar[str] = "send.sent"
-
-
-@dataclass(frozen=True, kw_only=True, slots=True)
-class SendFailed(SendEvent):
-    name: ClassVar[str] = "send.failed"
-
-
-@dataclass(frozen=True, kw_only=True, slots=True)
-class SendUnclear(SendEvent):
-    name: ClassVar[str] = "send.unknown"
-
-
-@dataclass(frozen=True, kw_only=True, slots=True)
-class SendCancelled(SendEvent):
-    name: ClassVar[str] = "send.cancelled"
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -137,6 +137,15 @@ async def test_failures_reach_the_model_as_one_sentence_and_the_turn_goes_on(ope
     assert len(receiver.got) == 4
 
 
+@pytest.mark.parametrize(("status", "cause"), [(503, "error"), (404, None)])
+async def test_only_an_endpoint_that_is_down_is_failing(open_shop, receiver, status, cause):
+    receiver.script(Reply(status))
+    async with open_shop(ScriptedModel(asks(BOOK), says(SORRY))) as chat_env:
+        await add_tool(chat_env, receiver)
+        await ask(chat_env, "ada meja?")
+        assert await chat_env.db.fetchval("SELECT cause FROM service_failures") == cause
+
+
 async def test_a_failed_call_that_the_model_repeats_keeps_its_key(open_shop, receiver):
     other = ("custom_book", {"guests": 2})
     model = ScriptedModel(asks(BOOK, other), asks(BOOK), asks(BOOK), says("Kodenya BK-1."))

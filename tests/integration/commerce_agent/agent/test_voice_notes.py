@@ -79,6 +79,7 @@ async def test_the_customer_is_asked_to_type_when_there_are_no_words(open_chat):
         ):
             assert await customer.says(audio) == PLEASE_TYPE
             assert await customer.transcript() == {"problem": problem}
+            assert await customer.chat_env.db.fetchval("SELECT cause FROM service_failures") is None
 
 
 async def test_a_failing_server_is_retried_briefly(open_chat, server):
@@ -90,6 +91,7 @@ async def test_a_failing_server_is_retried_briefly(open_chat, server):
         with pytest.raises(TranscriberUnavailable):
             await customer.chat_env.do(claim)
         assert await customer.chat_env.do(replace(claim, age=timedelta(seconds=20))) == "done"
+        assert await customer.chat_env.db.fetchval("SELECT cause FROM service_failures") == "error"
         assert await customer.run("conversation.turn") == "done"
         assert await customer.chat_env.bubbles() == [PLEASE_TYPE]
 

@@ -32,6 +32,7 @@ from commerce_agent.infrastructure.persistence.bank_lines.comparisons import (
 )
 from shared.kernel.money import Money
 from tests.support import rows
+from tests.support.bank.codes import fixed_codes as fixed_codes
 from tests.support.bank.lines import (
     a_transfer,
     bank_shop,
@@ -352,3 +353,28 @@ async def test_entries_that_are_recorded_after_their_lines_are_linked_until_reve
         await transfer(shop, amount)
 
     assert (await linked(shop))[2:] == [[]] * 6
+
+
+async def test_a_proof_of_a_deposit_that_staff_booked_from_its_line_is_not_approved_again(
+    shop, deposit_order
+):
+    came = deposit_order.deposit // 1_000 * 1_000
+    line = await transfer(shop, came)
+    assert [
+        each.id for each in await shop.bank.lines_for_orders(shop.tenant_id, [deposit_order.id])
+    ] == [line.id]
+    await shop.bank.accept(shop.tenant_id, line.id, [deposit_order.id], actor="Dewi")
+
+    await prove(shop, claimed=True, amount=came)
+
+    with pytest.raises(NoProofWaiting):
+        await approve(shop, deposit_order)
+    await assert_one_linked_receipt(shop)
+
+
+async def test_correcting_a_linked_receipts_amount_frees_its_line(shop, order):
+    [receipt] = (await transfer(shop, order.total.amount)).entry_ids
+
+    await service(shop).correct(shop.tenant_id, receipt, actor="Dewi", amount=order.subtotal)
+
+    assert await linked(shop) == [[]]

@@ -7,7 +7,7 @@ from uuid import UUID
 
 import pytest
 
-from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_lines.automatic import AutomaticBookings
 from commerce_agent.application.services.money_accounts.entries import move_money
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.domain.services.bank_lines.dating import BankCalendar
@@ -349,7 +349,7 @@ async def test_the_queued_task_matches_what_a_failed_reading_left(shop, order, m
         raise Unavailable
 
     with monkeypatch.context() as patch:
-        patch.setattr(BankLineService, "_match", fail)
+        patch.setattr(AutomaticBookings, "_match", fail)
         assert not (await transfer(shop, order.total.amount)).is_explained
 
     await passes(shop, minutes=2)

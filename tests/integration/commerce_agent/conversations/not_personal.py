@@ -15,7 +15,7 @@ COLUMNS = {
     "expenses": "source category currency method account actor",
     "follow_ups": "kind reason author template",
     "former_member_names": "name",
-    "import_runs": "kind",
+    "import_runs": "kind pictures",
     "inbox_events": "source body_sha256 reason",
     "ledger_entries": "method refund_method refund_account currency actor",
     "lost_sales": "reason",
@@ -24,7 +24,7 @@ COLUMNS = {
     "messages": "content_type",
     "proposals": "kind status",
     "notes": "author",
-    "order_lines": "price_kind sku options",
+    "order_lines": "price_kind sku unit pack_sku options",
     "orders": "number currency charges included_charges refunds replaces_number shown_digest"
     " payment_method earlier_bills deal",
     "participants": "added_by",
@@ -54,14 +54,14 @@ COLUMNS = {
     "job_attempts": "agent config_name model outcome error",
     "job_batches": "metadata",
     "jobs": "config_name template_name context variables metadata callback_url agent_type"
-    " moderation error error_code",
+    " agent_config_name moderation error error_code",
     # Encrypted responses, which expire after a day
     "idempotency_keys": "route key fingerprint body",
     # The shop's own settings, content, staff and bookkeeping
     "agent_configs": "name type llm_config_name template_name",
     "alembic_version": "version_num",
     "alert_preferences": "muted phone language",
-    "alert_senders": "vapid_public_key vapid_key_ciphertext health_alerts work_alerts",
+    "alert_senders": "vapid_public_key vapid_key_ciphertext health_alerts work_alerts outages",
     "api_keys": "name prefix digest scopes",
     "audit_log": "actor action subject actor_kind via address",
     "broadcasts": "name text poster template_values audience status pause_reason wait_reason"
@@ -85,6 +85,7 @@ COLUMNS = {
     "courier_payouts": "currency parcels note actor reversed_by",
     "llm_doubt_tests": "model_digest",
     "model_health": "role model successor fault",
+    "service_failures": "service name cause",
     "money_accounts": "key kind name number method",
     "login_failures": "key",
     "installation": "state",
@@ -111,7 +112,7 @@ COLUMNS = {
     "ticket_boards": "name columns",
     "ticket_templates": "name subject description checklist",
     "users": "email password_hash",
-    "variants": "sku name currency attributes quantity_prices",
+    "variants": "sku unit pack_sku name currency attributes quantity_prices",
     "vouchers": "code discount",
     "webhook_attempts": "error",
     "webhook_deliveries": "type url last_error",

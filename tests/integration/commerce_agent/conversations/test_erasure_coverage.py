@@ -143,6 +143,7 @@ class Shop:
             **{"media": said, "fallback": said, "choices": [said], "state": "failed"} | ids,
         )
         await self.db.execute("UPDATE sends SET failed_ids = $2 WHERE id = $1", send, [word])
+        await self.db.execute("UPDATE sends SET notice = fallback WHERE id = $1", send)
         turn = await rows.a_turn(self.db, chat, reason=word, summary=word)
         search = {"request": {"args": {"query": word}}}
         step = {"turn_id": turn, "step": 1, "lease_epoch": 0, "kind": "tool", "body": search}

@@ -268,3 +268,17 @@ async def test_the_rest_is_named_with_the_parcel_and_its_payment_with_the_parts(
 
     await shop.record(order, 150_000)
     assert "termasuk pembayaran sebelumnya" in "".join(await shop.told())
+
+
+@pytest.mark.parametrize(("came", "corrected"), [(200_000, 201_000), (201_000, 200_000)])
+async def test_a_near_amount_gets_one_receipt_and_its_correction_none(shop, came, corrected):
+    await offer_every_method(shop.uow, shop.id, unique_amount=True)
+    order = await shop.place()
+
+    payment = await shop.record(order, came, accept_near=True)
+    [receipt] = await shop.told()
+    assert f"Rp{came // 1000}.000" in receipt
+    assert "tidak" not in receipt
+
+    await shop.money.correct(shop.id, payment.id, actor="Dewi", amount=Money(corrected, "IDR"))
+    assert await shop.told() == []

@@ -152,13 +152,14 @@ async def test_nobody_is_reminded_of_what_is_paid(sale: Sale) -> None:
     assert len(await sale.told()) == 1
 
 
+@pytest.mark.usefixtures("shop_nights")
 async def test_the_quiet_hours_are_kept(sale: Sale) -> None:
     """It would be morning after the hold: so no reminder at all, and the end is told then."""
     now = datetime.now(UTC) + timedelta(hours=7)  # in Jakarta
     begins = (now - timedelta(minutes=5)).time().replace(second=0, microsecond=0)
     ends = (now + timedelta(hours=4)).time().replace(second=0, microsecond=0)
-    await sale.rules(quiet_hours=QuietHours(begins, ends))
     await sale.confirmed()
+    await sale.rules(quiet_hours=QuietHours(begins, ends))
     await sale.chat_env.db.jump(62 * 60)
     assert await sale.told() == []
     await sale.chat_env.db.jump(4 * 3600 + 60)

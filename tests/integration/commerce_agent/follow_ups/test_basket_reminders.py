@@ -146,3 +146,13 @@ async def test_a_change_to_assisted_stops_a_queued_reminder(shop):
     await shop.chat_env.set_mode("assist")
 
     assert await shop.after(seconds=1) == []
+
+
+async def test_a_reminder_waits_while_the_customers_reply_may_be_missing(shop):
+    await shop.customer("pesan 2 cinnamon roll")
+    await shop.chat_env.db.execute("UPDATE channels SET heard_until = platform_now()")
+    assert await shop.after(hours=2) == []
+    assert await shop.outcomes(BASKET) == [("scheduled", None)]
+
+    await shop.chat_env.db.execute("UPDATE channels SET heard_until = NULL")
+    assert len(await shop.after(minutes=6)) == 1

@@ -180,6 +180,7 @@ async def test_what_was_planned_before_a_restore_waits_for_its_review(shop):
     await schedule(shop, "Masih berlaku", hours=26)
     async with shop.chat_env.db.admin() as connection, connection.transaction():
         await begin_review(connection, missing_since=shop.now())
+        await connection.execute("UPDATE channels SET heard_until = NULL")  # it has caught up
     await schedule(shop, "Baru", hours=2)
 
     assert await shop.after(hours=3) == ["Baru"]

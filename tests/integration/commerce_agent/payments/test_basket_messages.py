@@ -1,12 +1,16 @@
 """A basket message of the public catalogue fills the basket, or says what it left out."""
 
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.services.customer_texts.storefront import (
     basket_message,
     basket_note,
     item_name,
     read_basket_message,
 )
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from shared.kernel.cart import Cart, CartItem
+from shared.kernel.money import Money
+from tests.support.commerce.entities import AT, GROUPS
 from tests.support.commerce.payments.shop import PRICE
 
 
@@ -60,3 +64,39 @@ def test_a_greeting_with_spoiled_emoji_is_no_note():
     spoiled = "".join(each if each.isascii() else "\ufffd" for each in text)
 
     assert basket_note(spoiled, read_basket_message(spoiled, slug="toko"), shop="Butik 🌸") == ""
+
+
+async def test_a_cart_counts_whole_units_and_a_message_is_never_rounded(payment_env):
+    async with payment_env.orders.uow(payment_env.tenant_id) as uow:
+        product = await uow.products.get(payment_env.product.id)
+        by_kilo = VariantDraft(
+            sku="KG", price=Money(2_000, "IDR"), unit=Unit("kg", 20), track_stock=False
+        )
+        product.add_variant(by_kilo, at=AT)
+        product.set_option_groups(GROUPS, at=AT)
+        await uow.commit()
+
+    async def fill(cart):
+        filled = await payment_env.orders.fill_basket(
+            payment_env.tenant_id, payment_env.customer_id, cart
+        )
+        return [item.reason for item in filled.left_out] or filled.order.subtotal.amount
+
+    assert await fill(Cart(items=(CartItem(sku="KG", quantity=2),))) == 80_000
+    for quantity, options, expected in (
+        ("0,25 kg", "", 10_000),
+        ("1.5KG", "", 60_000),
+        ("1/2", "", 20_000),
+        ("3", "", 120_000),
+        ("0,5 kg", "+ 2 x Topping: Boba", 25_000),
+        ("1 kg", "+ Topping: Boba\n+ Topping: Boba", 50_000),
+        ("1 kg", "+ 2 x Gula: Normal", ["needs_choice"]),
+        ("0,33 kg", "", ["not_in_steps"]),
+        ("250 g", "", ["unclear"]),
+        ("0 kg", "", ["unclear"]),
+    ):
+        text = f"{quantity} x {product.name} [#KG]\n{options}"
+        cart = read_basket_message(text, slug="toko")
+
+        assert await fill(Cart.find(cart.content())) == expected, text
+        assert basket_note(text, cart, shop="Toko") == ""

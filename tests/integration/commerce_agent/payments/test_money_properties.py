@@ -1,8 +1,11 @@
 """Random days of a shop, checked after each step against a model of its money, stock and profit.
 
-The test plays random orders, receipts, corrections, returns, refunds, reversals, couriers' payouts,
-moves, expenses, other income and price changes. A made-up bank reports its transfers by REST, feed
-and file: late, repeatedly and in any order.
+The test plays random orders, receipts, near amounts, corrections, returns, refunds, reversals,
+couriers' payouts, moves, expenses, other income and price changes. A made-up bank reports its
+transfers by REST, feed and file: late, repeatedly and in any order.
+
+The seeds take turns in selling pieces, goods by weight with a pack of them, and pieces with a
+carton. The last two have a counted option, and their pack is made, changed and ended on the way.
 
 After every second step the test runs the money rules, and checks that no earlier day's figures have
 moved. It compares totals, money, stock, net profit, best sellers and spending with a plain model,
@@ -14,7 +17,6 @@ must be stored once. At the end it takes each order's and return's next step unt
 shows how often each step and case happened.
 """
 
-import os
 import random
 from collections import Counter, defaultdict
 from dataclasses import replace
@@ -48,13 +50,16 @@ from tests.support.audit.auditor import audit_connection
 from tests.support.commerce.payments.methods import shop as shop
 from tests.support.money.account_steps import OWN_ACCOUNTS
 from tests.support.money.accounts import BANKS
+from tests.support.money.goods import BY_WEIGHT, CARTONS, PIECES
 from tests.support.money.last_steps import AllSteps
 from tests.support.money.records import added
+from tests.support.money.seeds import SEEDS
 from tests.support.money.steps import WEIGHTS, ZONE, NotNow, name_of
 from tests.support.money.terms import PRICES
 
-FIRST_SEED, LAST_SEED = map(int, os.environ.get("MONEY_SEEDS", "1-2").split("-"))
 STEPS = 110
+GOODS = (CARTONS, PIECES, BY_WEIGHT)
+STEPS_PER_PACK = 20
 OPENING = "place pay_in_full next_day reverse pay_a_part cancel_and_release_the_deposit".split()  # noqa: SIM905 - shorter
 """Every seed begins with these steps, so that the mutants which they catch need no luck."""
 ALWAYS_POSSIBLE = {
@@ -69,6 +74,8 @@ ALWAYS_POSSIBLE = {
     "pass_the_cut_off",
     "repeat_an_old_reading",
     "undo_a_line",
+    "accept_a_near_amount",
+    "correct_to_a_near_amount",
 }
 """No seed may miss these steps."""
 AUDITED = (orders, payments, payment_methods, books, vouchers, returns, cod, bank_lines)
@@ -258,6 +265,12 @@ async def play(steps):
             done[name] += 1
             steps.model.note_deliveries()
             yield
+            if steps.goods.pack_counts and done.total() % STEPS_PER_PACK == len(OPENING):
+                steps.log.append("change_the_pack")
+                await steps.change_the_pack()
+                if steps.model.pack_count:
+                    await steps.sell_the_last_pack()
+                yield
     assert len(WEIGHTS.keys() - done) <= 8, "steps are hardly ever possible"
     assert not ALWAYS_POSSIBLE - done.keys()
     steps.cases.update(done)
@@ -285,9 +298,9 @@ async def check_reports(steps, period, before, settled):
 
 
 @pytest.mark.timeout(300)
-@pytest.mark.parametrize("seed", range(FIRST_SEED, LAST_SEED + 1))
+@pytest.mark.parametrize("seed", SEEDS)
 async def test_money_stock_and_past_days_stay_right_whatever_happens(shop, seed):
-    steps = AllSteps(shop, random.Random(seed))
+    steps = AllSteps(shop, random.Random(seed), GOODS[seed % len(GOODS)])
     days = {}
     await steps.open_shop()
     model = steps.model

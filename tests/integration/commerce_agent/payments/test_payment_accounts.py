@@ -119,8 +119,11 @@ async def test_only_the_console_gives_a_xendit_account_sessions_unasked(accounts
     await accounts.create(tenant, provider=PaymentProvider.XENDIT, name="Environment", **keys)
     await PaymentAccountConnection(accounts, probe).connect(tenant, PaymentProvider.XENDIT, **keys)
 
-    made = {each.name: each.uses_invoices for each in await accounts.list(tenant)}
-    assert made == {"REST": True, "Environment": True, "Xendit": False}
+    made = {
+        each.name: (each.uses_invoices, each.has_invoice_fallback)
+        for each in await accounts.list(tenant)
+    }
+    assert made == {"REST": (True, True), "Environment": (True, True), "Xendit": (False, False)}
 
 
 async def test_a_shop_gets_one_sandbox_however_many_ask(

@@ -249,3 +249,12 @@ async def test_a_receipt_is_only_for_its_customer_and_follows_a_merge(shop):
         )
         await uow.commit()
     assert [each.customer_id for each in await unmatched(shop)] == [owner]
+
+
+async def test_a_rounded_up_receipt_goes_on_its_order(shop):
+    await offer_every_method(shop.orders.uow, shop.tenant_id, unique_amount=True)
+    order, _ = await transfers(shop, 1, 2)
+
+    await receipt(shop, order.subtotal.amount + 1_000)
+
+    assert await queued(shop) == [order.id]

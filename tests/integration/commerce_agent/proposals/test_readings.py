@@ -13,6 +13,7 @@ from commerce_agent.application.services.proposals.requests import NoReplyPropos
 from commerce_agent.application.services.proposals.reviews import ProposalReviews
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from commerce_agent.infrastructure.llm.draft_check import DraftCheck
+from commerce_agent.infrastructure.llm.proposals.reader import ModelChatReader
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.health.checks import read_health
 from tests.support.commerce.agent import ask
@@ -417,3 +418,14 @@ async def test_a_fault_that_stops_readings_is_a_health_problem(chat, mode, effec
     health = await read_health(env.work.database, None)
     problems = {each.kind: each for each in health.of_shop(health.numbers[env.tenant], env.tenant)}
     assert effect in problems["model_outage"].wording("en").effect
+
+
+async def test_a_reading_that_reaches_no_model_has_it_probed(chat, monkeypatch):
+    async def unavailable(*_):
+        raise AgentUnavailable(cause="model_unavailable")
+
+    await chat.says(*SALE)
+    monkeypatch.setattr(ModelChatReader, "read", unavailable)
+    await chat.read()
+
+    assert await chat.env.count("model_health", "role = 'chat' AND is_suspect") == 1

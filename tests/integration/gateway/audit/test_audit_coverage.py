@@ -46,7 +46,7 @@ NOT_AUDITED = {
     "idempotency_keys", "inbox_events", "llm_usage", "queue_messages", "removed_job_usage",
     "report_changes", "report_facts", "report_totals", "webhook_attempts", "webhook_deliveries",
     "cash_changes", "cash_totals",
-    "image_features", "llm_doubt_tests", "model_health",
+    "image_features", "llm_doubt_tests", "model_health", "service_failures",
 }  # fmt: skip
 
 TRIGGERS = """

@@ -81,6 +81,7 @@ def test_every_action_has_a_sentence():
         ("payment_settings.hold_minutes.bank_transfer", 90.0, "Transfer bank = 90 menit"),
         ("service.targets.urgent", [15.0, 1440.0], "Mendesak = 15 menit, 1 hari"),
         ("selling.shipping.tiers", [[2.5, 8000], [5, 12000]], "2,5 km: Rp8.000\n5 km: Rp12.000"),
+        ("selling.counts_stock", True, "Hitung stok = Ya"),
         ("selling.quiet_hours", ["21:00:00", "08:00:00"], "= 21:00–08:00"),
         ("payment_settings.deposits.rule.amount", 50000, "Jumlah = Rp50.000"),
     ],

@@ -112,6 +112,7 @@ THEIRS = {
     "watchers": "user_id",
     "after": "ticket_id",
     "batch_id": "batch_id",
+    "candidate": "order_id",
     "same_as": "order_id",
     "distinct_from": "order_id",
     "retry_of": "job_id",

@@ -175,7 +175,7 @@ async def test_each_failure_is_a_health_problem_that_clears_by_itself(store, moo
 
     moota.outage = Status(503)
     assert await store.poll() is None
-    await store.db.execute("UPDATE bank_feeds SET failing_since = now() - interval '61 minutes'")
+    await store.db.execute("UPDATE bank_feeds SET failing_since = now() - interval '61 seconds'")
     assert await store.poll() == "feed_unreachable"
     moota.outage = None
     bank.is_active = False
@@ -225,3 +225,37 @@ async def test_the_owner_connects_in_the_console_and_pastes_a_webhook(store, moo
     assert (await http.post(f"{PAGE}/poll", headers=owner)).is_success
     assert (await http.post(f"{PAGE}/disconnect", headers=owner)).is_success
     assert (await store.post(url, signed("H7DboYtO", b"[]"), b"[]")).status_code == 404
+
+
+async def test_an_unreadable_line_is_a_problem_and_holds_up_no_other(store, moota):
+    await store.connect()
+    for amount in (75_000, 80_000, 0):
+        moota.transfer(amount)
+    line = moota.read_bank()[0]
+
+    line["type"] = "credit"
+    await store.poll()
+    assert (await store.amounts(), await store.health()) == ([80_000], ["feed_unreadable_line"])
+
+    line["type"] = "CR"
+    await store.poll()
+    assert (await store.amounts(), await store.health()) == ([75_000, 80_000], [])
+
+
+@pytest.mark.parametrize("status", [422, 429])
+async def test_a_refresh_that_is_refused_for_another_reason_is_no_problem(store, moota, status):
+    await store.connect()
+    await store.order()
+    moota.fault("/refresh", Status(status, {"message": "Coba lagi nanti."}))
+
+    assert [await store.poll(), await store.poll()] == [None, None]
+    assert len(moota.made("POST", "/refresh")) == 1
+
+
+async def test_accounts_are_also_found_at_the_newer_path(store, moota):
+    moota.fault("/bank", Status(404, {"message": "Not found"}))
+
+    feed = await store.connect()
+
+    assert [account["number"] for account in feed["accounts"]] == [NUMBER]
+    assert len(moota.made("GET", "/accounts")) == 1

@@ -51,15 +51,35 @@ async def test_the_parts_add_up_and_one_tap_sets_the_opening_balance(bank):
     assert await bank.holds("bank") == 2_450_000 + 112_000 + 212_000 + 312_000 + 1_250
 
 
+async def test_the_page_says_whether_every_recorded_payment_has_arrived(bank):
+    accounts = [ACCOUNT, ACCOUNT | {"bank": "BRI", "number": "303030303"}]
+    settings = {"methods": ["bank_transfer"], "bank_accounts": accounts}
+    await bank.must("PUT", "/payment-methods", settings)  # receipts then name no account
+    await bank.reports(-100_000, ago=3)
+    await bank.reports(-50_000, ago=1)
+    assert "Yes. The bank shows" in await bank.page()
+
+    await bank.record(await bank.placed(), 112_000)
+    page = await bank.page()
+    assert ("Yes. The bank" in page, "not checked yet: 1." in page) == (False, True)
+
+    forged = await bank.placed(("GAMIS-M", 2))
+    await bank.record(forged, 212_000, paid_at=noon(2))
+    page = await bank.page()
+    assert ("does not show: 1." in page, forged["number"] in page) == (True, True)
+    compared = await bank.compared()
+    assert (compared["missing_receipt_count"], compared["later_receipt_count"]) == (1, 1)
+
+
 async def test_an_entry_counts_on_its_lines_day_and_a_reversed_one_not_at_all(bank):
     mistake = await bank.placed(("GAMIS-M", 2))
     await bank.record(mistake, 212_000, paid_at=noon(1))
     await bank.must("POST", f"/orders/{mistake['id']}/reverse-payment", {"reason": "salah"})
     line = await bank.reports(112_000, ago=1)
 
-    await bank.record(await bank.placed(), 112_000)
+    receipt = await bank.record(await bank.placed(), 112_000)
+    await bank.does(line, "link", entry=receipt["id"])
 
-    assert await bank.is_explained(line)
     assert await bank.difference() == OPENING
     assert (await bank.compared())["our_balance"] == rupiah(112_000)
 
@@ -178,3 +198,18 @@ async def test_only_those_with_the_scope_read_or_change_it(bank, http, agent, ga
     assert (await http.get(PAGE, headers=agent)).status_code == 403
     assert (await http.post(f"{PAGE}/lines/{line}/income", headers=agent)).status_code == 403
     assert await bank.holds("bank") == 0
+
+
+async def test_a_transfer_stays_missing_when_only_an_older_statement_has_balances(bank):
+    older = bank.next_line(-10_000, ago=9)
+    await bank.reports(-100_000, ago=3, balance=None)
+    await bank.reports(-50_000, ago=1, balance=None)
+    forged = await bank.placed()
+    await bank.record(forged, 112_000, paid_at=noon(2))
+
+    await bank.must("POST", "/bank-lines", {"lines": [older]})
+
+    compared = await bank.compared()
+    assert (compared["missing_receipt_count"], compared["later_receipt_count"]) == (1, 0)
+    assert forged["number"] in await bank.page()
+    assert await bank.difference() == OPENING | {"unexplained_lines": -10_000}

@@ -1,11 +1,18 @@
 """Labels and quick replies over HTTP."""
 
+from base64 import b64encode
+from collections.abc import AsyncIterator
+from datetime import timedelta
+from pathlib import Path
+
 import httpx2
+import pytest
 import pytest_asyncio
 
+from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from tests.support import rows
-from tests.support.gateway.app import Shop, a_key, is_problem
+from tests.support.gateway.app import Shop, a_key, is_problem, running, settings_for
 from tests.support.gateway.tickets import Staff
 from tests.support.servers.postgres import TestDatabase
 
@@ -13,6 +20,13 @@ from tests.support.servers.postgres import TestDatabase
 @pytest_asyncio.fixture(loop_scope="session")
 async def staff(http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase) -> Staff:
     return Staff(http, await a_key(gateway_db, shop))
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def sender(shop: Shop, gateway_db: TestDatabase, tmp_path: Path) -> AsyncIterator[Staff]:
+    """Staff at a gateway that can store files."""
+    async with running(settings_for(gateway_db, media_dir=tmp_path)) as http:
+        yield Staff(http, await a_key(gateway_db, shop))
 
 
 async def test_labels_from_their_name_to_the_conversation(
@@ -81,6 +95,32 @@ async def test_quick_replies_are_kept_found_and_written_out(staff: Staff, shop: 
     assert (await staff.must("GET", one))["content"] == "Hai"
     await staff.must("DELETE", one)
     is_problem(await staff.ask("GET", one), 404, "quick_reply_not_found")
+
+
+@pytest.mark.parametrize(
+    ("option", "expected"),
+    [({}, "Kami buka /jam ya"), ({"expand_anywhere": True}, "Kami buka 8-17 ya")],
+)
+async def test_a_shortcut_within_a_text_is_expanded_on_request(
+    sender: Staff, shop: Shop, option: dict[str, bool], expected: str
+) -> None:
+    base = f"/tenants/{shop.slug}"
+    await sender.must("POST", f"{base}/quick-replies", {"shortcut": "/jam", "content": "8-17"})
+    body = {"text": "Kami buka /jam ya"} | option
+    file = {"name": "jam.pdf", "data": b64encode(b"%PDF-1.4\n%%EOF").decode()}
+    tomorrow = (utc_now() + timedelta(days=1)).isoformat()
+
+    preview = await sender.must("POST", f"{base}/quick-replies/expand", body)
+    started = await sender.must("POST", f"{base}/conversations", body | {"phone": "081234567890"})
+    chat = f"{base}/conversations/{started['conversation_id']}"
+    await sender.must("POST", f"{chat}/messages", body)
+    await sender.must("POST", f"{chat}/messages", body | {"file": file})
+    scheduled = await sender.must(
+        "POST", f"{chat}/scheduled-messages", body | {"send_at": tomorrow}
+    )
+
+    sent = (await sender.must("GET", f"{chat}/messages"))["data"]
+    assert [message["text"] for message in (preview, scheduled, *sent)] == [expected] * 5
 
 
 async def test_conversation_status_assignee_notes_and_activity(

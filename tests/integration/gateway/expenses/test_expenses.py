@@ -10,7 +10,7 @@ from tests.support.gateway.bookings import biteship as biteship
 from tests.support.gateway.bookings import http as http
 from tests.support.gateway.bookings import store as store
 from tests.support.gateway.bookings import worker as worker
-from tests.support.gateway.console import INDONESIAN, console_member, text_of
+from tests.support.gateway.console import INDONESIAN, console_member, field_errors, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.packing import packing_api as packing_api
 
@@ -244,3 +244,24 @@ async def test_a_payout_asks_whether_its_fee_has_the_booked_shipping(store, is_i
 
     await store.must("POST", f"/courier-payouts/{recorded['id']}/reverse", {"reason": "salah"})
     assert await totals(store) == (0, 24_400, -24_400)
+
+
+async def test_withheld_shipping_counts_once_from_the_orders_page(store, http, owner):
+    order = await store.placed(method="cod")
+    await store.move(await store.book(order), "delivered")
+    dialog = await text_of(http, f"/console/orders/{order['id']}/record-payment", owner)
+    assert 'name="fee_includes_shipping"' in dialog
+    bank = (await store.must("GET", "/money-accounts"))["data"][0]["id"]
+    form = {"order": order["id"], "amount": order["total"]["amount"] - 24_400, "account_id": bank}
+
+    def post(**more):
+        return http.post("/console/courier-payouts", data=form | more, headers=owner)
+
+    form["agreed"] = field_errors(await post())["agreed"]
+    assert "fee_includes_shipping" in field_errors(await post())
+    assert (await post(fee_includes_shipping="true", paid_at="2024-05-02")).is_success
+
+    assert (await totals(store))[1] == 24_400
+    book = await text_of(http, "/console/payments?tab=received", owner)
+    assert "paid on 2 May 2024" in book
+    assert "2 May 2024, " not in book

@@ -65,5 +65,14 @@ async def test_no_other_patch_body_has_a_nested_object(http):
         for name, field in body["properties"].items()
         if any(resolved(each).get("type") == "object" for each in field.get("anyOf", [field]))
     }
-    replaced_whole = {"amount_off", "cost", "deposit", "fee", "max_discount", "min_spend", "sale"}
-    assert nested == {"profile", "attributes", "price", "fields"} | replaced_whole
+    replaced_whole = {
+        "amount_off",
+        "cost",
+        "deposit",
+        "fee",
+        "max_discount",
+        "min_spend",
+        "pack",
+        "sale",
+    }
+    assert nested == {"profile", "attributes", "price", "fields", "unit"} | replaced_whole

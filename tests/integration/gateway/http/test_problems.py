@@ -147,6 +147,13 @@ async def test_a_large_body_is_refused_announced_or_not(
     is_problem(await http.post(url, headers=key, content=chunks()), 413, "content_too_large")
 
 
+async def test_a_message_of_countless_values_is_refused_unparsed(http, shop, gateway_db):
+    key = await a_key(gateway_db, shop)
+    url = f"/v1/crm/tenants/{shop.id}/conversations/{shop.id}/messages"
+
+    is_problem(await http.post(url, headers=key, json=[{}] * 600_000), 413, "content_too_large")
+
+
 @pytest.mark.parametrize(
     ("given", "kept"),
     [

@@ -97,6 +97,8 @@ async def test_a_product_reads_as_it_was_written(
         "weight_grams": 0,
         "track_stock": True,
         "in_stock": False,
+        "stock_mode": "counted",
+        "sold_out_today": False,
         "low_stock_at": None,
         "quantity_prices": [],
         "sale": None,

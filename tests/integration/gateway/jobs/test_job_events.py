@@ -369,24 +369,17 @@ async def test_a_job_is_watched_over_http(
             assert [stamp async for _, stamp, _ in events] == ["1-COMPLETED"]
 
 
-async def test_disconnect_while_waiting_releases_the_idempotency_key(
+async def test_a_repeat_after_a_disconnect_gets_the_job(
     gateway_db: TestDatabase, shop: Shop
 ) -> None:
-    """The connection goes away, and the key is free for whoever asks again."""
     settings = settings_for(gateway_db, http_port=free_port())
     key = await a_key(gateway_db, shop) | {"idempotency-key": "once"}
     async with serving(settings) as (http, _):
         with pytest.raises(httpx2.ReadTimeout):
             await http.post("/v1/jobs?wait=60", json=ASKED, headers=key, timeout=1)
 
-        async def answered_again():
-            again = await http.post("/v1/jobs", json=ASKED, headers=key)
-            if again.status_code != 409:
-                return again
-            assert again.json()["code"] == "request_in_progress"
-            return None
-
-        again = await until(answered_again, seconds=30)  # before the wait's 60 are over
+        await until(lambda: gateway_db.fetch("SELECT 1 FROM jobs WHERE tenant_id = $1", shop.id))
+        again = await http.post("/v1/jobs", json=ASKED, headers=key)
         assert (again.status_code, again.headers["idempotency-replayed"]) == (202, "true")
     count = await gateway_db.fetchval("SELECT count(*) FROM jobs WHERE tenant_id = $1", shop.id)
     assert count == 1

@@ -104,13 +104,33 @@ async def test_unauthorised_requests_fall_through_to_the_route(client: Client) -
     assert (any(client.taken), await client.jobs()) == (False, 0)
 
 
-async def test_a_request_that_may_be_repeated_is_left_to_the_route(
-    fast_path, client: Client
+@pytest.mark.parametrize("name", ["a job", "unknown model"])
+@pytest.mark.parametrize("first", [PLAIN, OTHERWISE])
+async def test_fast_path_and_route_share_idempotency_keys(
+    fast_path, client: Client, name: str, first: dict[str, str]
 ) -> None:
-    for _ in range(2):
-        status, *_ = await client.answered(JOB, client.key | PLAIN | {"Idempotency-Key": "k"})
-        assert status == 202
-    assert (client.taken, await client.jobs()) == ([False, False] if fast_path else [], 1)
+    body, status, _ = BODIES[name]
+    keyed = client.key | {"Idempotency-Key": '"k"'}
+
+    answers = [await client.answered(body, keyed | way) for way in (first, PLAIN, OTHERWISE)]
+
+    seen = [(code, "idempotency-replayed" in headers) for code, headers, _ in answers]
+    assert seen == [(status, False), (status, True), (status, True)]
+    assert client.taken == ([first is PLAIN, True, False] if fast_path else [])
+    *_, reused = await client.answered(body + b" ", keyed | PLAIN)
+    assert reused["code"] == "idempotency_key_reused"
+    assert await client.jobs() == (1 if status == 202 else 0)
+
+
+async def test_concurrent_repeats_of_a_key_create_one_job(client: Client) -> None:
+    headers = client.key | PLAIN | {"Idempotency-Key": "k"}
+    answers = await asyncio.gather(*(client.answered(JOB, headers) for _ in range(4)))
+    assert ([status for status, *_ in answers], await client.jobs()) == ([202] * 4, 1)
+
+
+async def test_an_invalid_idempotency_key_is_left_to_the_route(client: Client) -> None:
+    status, *_ = await client.answered(JOB, client.key | PLAIN | {"Idempotency-Key": ""})
+    assert (status, any(client.taken), await client.jobs()) == (400, False, 0)
 
 
 async def test_nobody_waits_for_one_who_has_hung_up_and_the_job_stays(

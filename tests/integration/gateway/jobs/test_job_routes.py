@@ -129,6 +129,38 @@ async def test_the_operator_chooses_how_often_jobs_are_normally_retried(
         assert (await submit(http, key, max_retries=0))["max_retries"] == 0
 
 
+@pytest.mark.parametrize("default", [False, True])
+async def test_the_moderation_default_applies_to_multi_jobs_that_do_not_choose(
+    gateway_db: TestDatabase, key: dict[str, str], default: bool
+) -> None:
+    settings = settings_for(gateway_db)
+    llm = settings.llm.model_copy(update={"job_default_needs_moderation": default})
+    multi = ASKED | {"pipeline": "multi"}
+    bodies = [ASKED, multi, multi | {"needs_moderation": not default}]
+
+    async with running(settings.model_copy(update={"llm": llm})) as http:
+        jobs = await asyncio.gather(*(submit(http, key, **body) for body in bodies))
+        batch = await http.post("/v1/jobs/batch", json={"jobs": bodies}, headers=key)
+
+    query = "SELECT needs_moderation FROM jobs WHERE id = $1"
+    for job_ids in ([job["job_id"] for job in jobs], batch.json()["job_ids"]):
+        stored = [await gateway_db.fetchval(query, UUID(job_id)) for job_id in job_ids]
+        assert stored == [False, default, not default]
+
+
+async def test_a_retry_keeps_the_options_of_a_multi_job(
+    http: httpx2.AsyncClient, key: dict[str, str], gateway_db: TestDatabase
+) -> None:
+    options = {"agent_config_name": "default", "fallback_on_error": True}
+    job = await submit(http, key, pipeline="multi", **options)
+    await move(gateway_db, job["job_id"], "PROCESSING", "FAILED")
+
+    await http.post(f"/v1/jobs/{job['job_id']}/retry", headers=key)
+
+    [copy] = await gateway_db.fetch("SELECT * FROM jobs WHERE retry_of = $1", UUID(job["job_id"]))
+    assert {name: copy[name] for name in options} == options
+
+
 async def test_a_job_that_ended_says_how(
     http: httpx2.AsyncClient, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:
@@ -196,6 +228,12 @@ REFUSED: dict[str, tuple[dict[str, Any], str]] = {
     "an address that is none": ({"callback_url": "ftp://toko.example"}, "invalid_job"),
     "an address with a password": ({"callback_url": "https://a:b@toko.example"}, "invalid_job"),
     "metadata that are too large": ({"metadata": {"a": "x" * 10_001}}, "invalid_job_data"),
+    "a fallback agent where there is none": ({"fallback_on_error": True}, "invalid_job"),
+    "agents where there are none": ({"agent_config_name": "default"}, "invalid_job"),
+    "agents that nobody has": (
+        {"pipeline": "multi", "agent_config_name": "x"},
+        "unknown_agent_config",
+    ),
     "moderation where there is none": ({"needs_moderation": True}, "invalid_job"),
     "a number beyond all": ({"variables": {"a": 2**64}}, "invalid_job_data"),
 }

@@ -1,17 +1,24 @@
 """Couriers' payouts and what the shop is owed. `store` audits the books after each test."""
 
 import asyncio
+import json
 import re
+from html import unescape
 
 import pytest
+from playwright.async_api import expect
 
+from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
+from tests.support.browser import open_browser
+from tests.support.console import PHONE, page_problems
 from tests.support.gateway.app import a_key, is_problem
 from tests.support.gateway.console import INDONESIAN, field_errors, opened_dialogs, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.refunds import store as store
+from tests.support.gateway.served import served
 from tests.support.gateway.work import lines_of
 
 BCA = "BCA 1234567890"
@@ -308,7 +315,7 @@ async def test_the_form_asks_about_a_shortfall_and_reverses(http, store, owner, 
     orders = [await delivered(store), await shipped(store)]
     bank = (await accounts(store))[BCA]["id"]
     record = await text_of(http, f"/console/orders/{orders[1]['id']}/record-payment", owner)
-    assert f"{FORM}/new?order={orders[1]['id']}" in record
+    assert f'value="{orders[1]["id"]}" checked' in record
     dialog = await text_of(http, f"{FORM}/new?amount=218000&account={bank}", owner)
     assert ('value="218' in dialog, dialog.count('name="order"')) == (True, 2)
     form = {"amount": "218.000", "account_id": bank, "courier_account_id": ""}
@@ -336,11 +343,15 @@ async def test_the_form_asks_about_a_shortfall_and_reverses(http, store, owner, 
     assert "Dibatalkan" in await text_of(http, FORM, owner | INDONESIAN)
 
 
-async def test_an_orders_own_form_expects_a_transfer_and_names_what_came_ahead(http, store, owner):
+async def test_an_order_opens_the_payouts_form_which_names_what_came_ahead(http, store, owner):
     order = await delivered(store)
     url = f"/console/orders/{order['id']}/record-payment"
     form = await text_of(http, url, owner)
-    assert re.search(r'value="bank_transfer"[^>]*checked', form)
+    assert f'hx-post="{FORM}"' in form
+    assert 'value="112.000"' in form
+    own = await text_of(http, f"{url}?from_customer=true", owner)
+    assert f'hx-post="{url}"' in own
+    assert 'name="fee"' not in own
     assert "already sent" not in form
 
     await pay_out(store, 50_000)
@@ -361,3 +372,139 @@ async def test_the_pages_speak_of_money_and_leave_out_a_settled_courier(http, st
     assert "TIKI" not in page
     assert "COD dibayar ke kurir" in book
     assert f'hx-get="{FORM}/{payout["id"]}"' in book
+
+
+def remit(store, order, amount, **more):
+    receipt = {"method": "bank_transfer", "amount": amount} | more
+    return store.ask("POST", f"/orders/{order['id']}/record-payment", receipt)
+
+
+async def bank_line(store, amount):
+    line = {"id": str(new_id()), "amount": amount, "booked_at": utc_now().isoformat()}
+    line |= {"account_number": BCA.split()[1], "text": "PENCAIRAN COD"}
+    return (await store.must("POST", "/bank-lines", {"lines": [line]}))["lines"][0]["id"]
+
+
+@pytest.mark.quick
+async def test_a_lines_shortfall_is_asked_about_and_that_line_is_booked(http, store, owner):
+    orders = [await delivered(store) for _ in range(3)]
+    line = await bank_line(store, 325_920)
+    await bank_line(store, 325_920)
+    assert 'value="325.920"' in await text_of(http, f"{FORM}/new?line={line}", owner)
+    form = {"line": line, "amount": "325.920"}
+
+    form["agreed"] = field_errors(await http.post(FORM, data=form, headers=owner))["agreed"]
+    assert "Rp10.080" in form["agreed"]
+    assert await balances(store) == {"JNE": 336_000}
+    booked = await http.post(FORM, data=form, headers=owner)
+
+    assert await statuses(store, *orders) == [PAID] * 3
+    assert (await http.post(FORM, data=form, headers=owner)).status_code == 409
+    assert await balances(store) == {BCA: 325_920}
+    assert (await http.post(booked.json()["action"], data={}, headers=owner)).is_success
+    assert await balances(store) == {"JNE": 336_000}
+
+
+async def test_money_is_left_over_only_when_the_fee_is_given(http, store, owner):
+    orders = [await delivered(store) for _ in range(2)]
+    form = {"amount": "150.000", "account_id": (await accounts(store))[BCA]["id"]}
+
+    is_problem(await ask(store, 150_000, allow_left_over=False), 422, "payout_too_low")
+    assert "fee" in field_errors(await http.post(FORM, data=form, headers=owner))
+    assert (await http.post(FORM, data=form | {"fee": "0"}, headers=owner)).is_success
+
+    assert await statuses(store, *orders) == [PAID, UNPAID]
+    assert await balances(store) == {BCA: 150_000, "JNE": 74_000}
+
+
+async def test_parcels_that_are_ticked_for_a_short_line_lead_to_the_form(http, store, owner):
+    ticked = {"order": [(await delivered(store))["id"] for _ in range(2)]}
+    line = await bank_line(store, 217_280)
+
+    url = f"/console/payments/bank/lines/{line}/orders"
+    question = (await http.post(url, data=ticked, headers=owner)).text
+
+    assert 'value="fee"' not in question
+    [link] = re.findall(r'hx-get="([^"]+)"', question)
+    form = await text_of(http, link.replace("&amp;", "&"), owner)
+    assert re.findall(r'name="order" value="([^"]+)" checked', form) == ticked["order"]
+    assert f'name="line" value="{line}"' in form
+
+
+async def test_the_earlier_of_two_payouts_is_offered_first(http, store, owner):
+    await delivered(store)
+    await delivered(store, units=2)
+    earlier = f"{FORM}/new?line={await bank_line(store, 108_640)}"
+    later = f"{FORM}/new?line={await bank_line(store, 205_640)}"
+
+    assert earlier in await text_of(http, later, owner)
+    assert "Record that one first" not in await text_of(http, earlier, owner)
+
+
+async def test_a_remittance_cannot_repeat_what_a_payout_left_over(store):
+    orders = [await delivered(store) for _ in range(3)]
+    await pay_out(store, 213_920)
+    assert (await remit(store, orders[1], 112_000)).is_success
+
+    is_problem(await remit(store, orders[2], 108_640, fee=3_360), 422, "payout_too_high")
+    assert await balances(store) == {BCA: 325_920, "JNE": 10_080}
+    await pay_out(store, 10_080)
+
+    assert await statuses(store, *orders) == [PAID] * 3
+    assert await balances(store) == {BCA: 336_000}
+
+
+async def test_a_remittance_of_a_couriers_whole_balance_stays_a_receipt(store):
+    order = await delivered(store)
+    await pay_out(store, 100_000)
+
+    is_problem(await remit(store, order, 12_000), 422, "amount_too_low")
+    receipt = await remit(store, order, 12_000, allow_partial=True)
+    assert receipt.json()["amount"]["amount"] == 12_000
+    assert await balances(store) == {BCA: 112_000}
+
+    await store.must("POST", f"/orders/{order['id']}/reverse-payment", {"reason": "Salah"})
+    assert await balances(store) == {BCA: 100_000, "JNE": 12_000}
+
+
+@pytest.mark.parametrize("in_console", [0, 1, 2])
+async def test_a_line_of_recorded_parcels_is_linked_to_them(http, store, owner, in_console):
+    orders = [await delivered(store) for _ in range(4)]
+    form = {"amount": "108.640", "fee": "3.360", "account_id": (await accounts(store))[BCA]["id"]}
+    for order in orders[:in_console]:
+        await http.post(FORM, data=form | {"order": order["id"]}, headers=owner)
+    for order in orders[in_console:2]:
+        await remit(store, order, 108_640, fee=3_360)
+    line = await bank_line(store, 217_280)
+    assert "recorded this money already" in await text_of(http, f"{FORM}/new?line={line}", owner)
+
+    page = await text_of(http, "/console/payments/bank", owner)
+    button = re.search(r'(?s)class="bank-actions".*?(<button.*?>)', page)[1]
+    given = {name: unescape(value) for name, value in re.findall(r'hx-(\w+)="([^"]*)"', button)}
+    await http.post(given["post"], data=json.loads(given.get("vals", "{}")), headers=owner)
+
+    assert len((await store.must("GET", f"/bank-lines/{line}"))["links"]) == 2
+    assert await statuses(store, *orders) == [PAID, PAID, UNPAID, UNPAID]
+    assert await balances(store) == {BCA: 217_280, "JNE": 224_000}
+
+
+@pytest.mark.browser
+async def test_she_records_a_parcels_money_on_her_phone(store, gateway_db, owner):
+    order = await delivered(store)
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(viewport=PHONE, locale="en")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+
+        await page.goto(f"{url}/console/orders/{order['id']}")
+        await page.get_by_role("button", name="Record payment").first.click()
+        await page.get_by_label("Amount received").fill("108.640")
+        assert await page_problems(page) == []
+        await page.get_by_role("button", name="Record the payout").click()
+        await expect(page.get_by_text("Did the courier keep Rp3.360?")).to_be_visible()
+        await page.get_by_role("button", name="Yes, save").click()
+        await expect(page.locator("#toast")).to_contain_text("Parcels paid: 1")
+        await context.close()
+
+    assert await balances(store) == {BCA: 108_640}

@@ -115,6 +115,7 @@ async def test_saving_an_unchanged_form_gives_the_proposed_order(stall, owner, d
 async def test_a_refused_form_leaves_the_proposal_open(http, stall, owner):
     proposal = await stall.propose(stall.sale(stall.dress(51)))
     form = await opened(stall, owner, f"proposal={proposal}")
+    del form["short_sku"]  # as if the stock ran short after the form opened
 
     assert "Not enough stock" in (await http.post(NEW, data=form, headers=owner)).text
     for name, value in (

@@ -83,6 +83,21 @@ async def test_starters_follow_the_catalogue_and_a_deleted_one_stays_deleted(api
     assert now[0]["messages"] == ["How much is Kopi Susu?"]
 
 
+async def test_starters_name_goods_by_weight_in_whole_units(api, http, owner, gateway_db, shop):
+    await api("POST", "/products", PRODUCTS[0])
+    weigh = "UPDATE variants SET unit = 'kg', steps_per_unit = 4, on_hand = 40 WHERE tenant_id = $1"
+    await gateway_db.execute(weigh, shop.id)
+
+    tests = await listed(api)
+
+    assert tests[1]["expected"]["words"] == "Menyebut harga Rp100.000."
+    [ordering] = [test for test in tests if test["expected"]["lines"]]
+    [(sku, steps)] = ordering["expected"]["lines"].items()
+    assert steps == 4
+    assert "1 kg Kopi Susu" in ordering["messages"][0]
+    assert f"1 kg × {sku}." in (await http.get(PAGE, headers=owner)).text
+
+
 async def test_bad_tests_and_runs_are_refused(api, chat):
     is_problem(await api("POST", "/ai/tests", {"messages": ["hai"]}), 422, "incomplete_ai_test")
     is_problem(await api("POST", "/ai/tests", {"expectation": "x"}), 422, "incomplete_ai_test")

@@ -5,9 +5,11 @@ import re
 import pytest
 from playwright.async_api import expect
 
+from tests.support.bank import pdf_statements as pdfs
 from tests.support.bank import statements as files
 from tests.support.bank.statements import NUMBER, movement
 from tests.support.browser import open_browser
+from tests.support.commerce.documents import a_pdf
 from tests.support.console import PHONE
 from tests.support.gateway.console import HOSTILE, INDONESIAN
 from tests.support.gateway.served import served
@@ -48,6 +50,12 @@ async def test_a_refusal_names_the_row_in_indonesian(http, api, owner):
     assert "Baris 11 tidak bisa dibaca: &#39;tiga&#39; bukan nominal." in refused.text
 
 
+async def test_a_file_without_signs_asks_whether_all_is_money_in(http, api, owner):
+    text = "Tanggal,Deskripsi,Tipe,Nominal\n03/11/2026,Kopi,Pembayaran,Rp52.500"
+
+    assert "Import all as money in" in (await send(http, owner, text, account=NUMBER)).text
+
+
 @pytest.fixture
 async def page(gateway_db, api, owner):
     async with open_browser() as browser, served(gateway_db) as url:
@@ -73,11 +81,11 @@ async def press(page, name):
 
 
 @pytest.mark.browser
-async def test_a_locked_workbook_is_imported_on_a_phone(page, api):
-    await check(page, files.locked(files.livin(), "17081945"))
+async def test_a_locked_pdf_is_imported_on_a_phone(page, api):
+    await check(page, a_pdf(*pdfs.bca(), password="17081945"))
     await page.get_by_label("Password of the file").fill("salah")
     await press(page, "Check the file")
-    await expect(page.get_by_text("This password does not open the workbook.")).to_be_visible()
+    await expect(page.get_by_text("This password does not open the file.")).to_be_visible()
 
     await page.get_by_label("Password of the file").fill("17081945")
     await press(page, "Check the file")

@@ -6,8 +6,10 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from tests.support.bank import pdf_statements as pdfs
 from tests.support.bank import statements as files
 from tests.support.bank.statements import MOVEMENTS, NUMBER, Movement, movement
+from tests.support.commerce.documents import a_pdf
 from tests.support.gateway.app import a_key, is_problem
 
 WIB = ZoneInfo("Asia/Jakarta")
@@ -96,6 +98,23 @@ async def test_a_locked_workbook_takes_its_password_in_a_header(api):
     assert (opened.json()["layout"], opened.json()["added"]) == ("mandiri", 6)
     times = {datetime.fromisoformat(line["booked_at"]) for line in await stored(api)}
     assert datetime(2026, 11, 3, 1, 5, 9, tzinfo=UTC) in times
+
+
+@pytest.mark.quick
+async def test_a_locked_pdf_adds_what_a_csv_file_lacked(api):
+    file = a_pdf(*pdfs.bca(), password="17081945")
+
+    assert await counts(api, files.klikbca(MOVEMENTS[:4])) == (4, 0, 0)
+    assert await counts(api, file, headers={"file-password": "17081945"}) == (2, 4, 0)
+
+
+async def test_of_several_pockets_the_shops_is_read(api):
+    file = a_pdf(*pdfs.jago(MOVEMENTS[:2], number="100200300400"), *pdfs.jago())
+
+    imported = (await upload(api, file)).json()
+
+    assert (imported["layout"], imported["added"]) == ("pdf", 6)
+    assert [warning["code"] for warning in imported["warnings"]] == ["other_accounts"]
 
 
 async def test_another_banks_columns_are_mapped(api):

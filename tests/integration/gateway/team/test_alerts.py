@@ -2,6 +2,7 @@
 
 import re
 from base64 import urlsafe_b64decode
+from datetime import timedelta
 from functools import partial
 
 import orjson
@@ -10,6 +11,8 @@ import pytest_asyncio
 from py_vapid import Vapid
 
 from commerce_agent.application.services.catalogue import ProductService
+from commerce_agent.application.tasks import SEND_ALERT_TASK
+from commerce_agent.domain.entities.bank_feeds.feed import BankFeed
 from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastDraft, PauseReason
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.conversation import HandOver
@@ -213,6 +216,7 @@ async def test_paid_orders_cash_orders_and_proofs_are_announced(platform, shop):
     assert owner.titles == ["Pesanan KB-1 sudah dibayar"]
     assert "Rp150.000" in owner.alerts[0]["body"]
 
+    await platform.db.execute("UPDATE orders SET proof_at = platform_now() WHERE id = $1", order)
     fields = ids | {"occurred_at": at, "number": "KB-1"}
     placed = fields | {"amount": 150000, "currency": "IDR", "expires_at": at}
     for event in (
@@ -246,6 +250,7 @@ async def test_a_proof_names_what_is_due_now_to_those_who_may_check_it(
         " WHERE tenant_id = $1 RETURNING customer_id",
         *(shop.id, order, due_now),
     )
+    await platform.db.execute("UPDATE orders SET proof_at = platform_now() WHERE id = $1", order)
 
     async with SqlUnitOfWork(platform.agent.work.database, shop.id) as uow:
         ids = {"tenant_id": shop.id, "order_id": order, "customer_id": customer}
@@ -256,6 +261,43 @@ async def test_a_proof_names_what_is_due_now_to_those_who_may_check_it(
     [alert] = owner.alerts
     assert alert["body"].endswith(body)
     assert (cashier.titles, packer.titles) == (["Cek pembayaran KB-1"], [])
+
+
+@pytest.mark.parametrize("is_paid_meanwhile", [True, False])
+async def test_a_proofs_alert_waits_briefly_for_the_bank_feed(platform, shop, is_paid_meanwhile):
+    owner = await a_browser(platform, shop, "owner")
+    await deliver(platform, shop, HOOKS.message("Halo"))
+    order = new_id()
+    customer = await platform.db.fetchval(
+        """INSERT INTO orders (tenant_id, id, customer_id, currency, number, charged, total,
+                               proof_at, payment_method, charges)
+        SELECT $1, $2, id, 'IDR', 'KB-1', 37, 37, platform_now(), 'bank_transfer',
+               '[{"kind": "unique_amount", "amount": 37}]'
+        FROM customers WHERE tenant_id = $1 RETURNING customer_id""",
+        *(shop.id, order),
+    )
+    async with SqlUnitOfWork(platform.agent.work.database, shop.id) as uow:
+        at = await uow.now()
+        poll_at = at + timedelta(days=1)
+        feed = BankFeed(id=new_id(), tenant_id=shop.id, token_ciphertext=b"", poll_at=poll_at)
+        await uow.bank_feeds.save(feed)
+        ids = {"tenant_id": shop.id, "order_id": order, "customer_id": customer}
+        uow.tx.record(OrderProofReceived(**ids, occurred_at=at, number="KB-1"))
+        await uow.commit()
+    await platform.work()
+    assert owner.titles == []
+
+    if is_paid_meanwhile:
+        await platform.db.execute("UPDATE orders SET proof_at = NULL WHERE id = $1", order)
+    await platform.db.execute(
+        "UPDATE queue_messages SET available_at = available_at - interval '3 minutes'"
+        " WHERE tenant_id = $1 AND kind = $2",
+        shop.id,
+        SEND_ALERT_TASK,
+    )
+    await platform.work()
+
+    assert owner.titles == ([] if is_paid_meanwhile else ["Cek pembayaran KB-1"])
 
 
 async def test_a_proof_that_matches_no_order_is_announced(platform, shop):

@@ -2,12 +2,15 @@
 
 import asyncio
 from datetime import timedelta
+from unittest.mock import AsyncMock
 
+import pytest
 import pytest_asyncio
 
 from ai_platform.backup.create import Source
 from ai_platform.backup.folder import BackupFolder
 from ai_platform.backup.schedule import BackupSchedule
+from ai_platform.errors import CommandFailed
 from tests.support.gateway.app import a_member, a_shop
 from tests.support.gateway.team import base
 from tests.support.rows import a_customer
@@ -89,3 +92,21 @@ async def test_a_request_ends_the_wait_of_the_schedule(platform, shop, tmp_path,
     finally:
         running.cancel()
         await asyncio.wait([running])
+
+
+async def test_only_a_first_failed_upload_is_retried_early(platform, shop, tmp_path, monkeypatch):
+    failure = CommandFailed("The bucket cannot be reached")
+    upload = AsyncMock(side_effect=[failure, failure, None, failure, None, asyncio.CancelledError])
+    waited_after = []
+
+    async def wait(*_):
+        waited_after.append(upload.call_count)
+
+    monkeypatch.setattr("ai_platform.backup.schedule.copy_if_due", upload)
+    monkeypatch.setattr("ai_platform.backup.schedule._FIRST_RETRY", timedelta(0))
+    monkeypatch.setattr(BackupSchedule, "_wait", wait)
+    folder = BackupFolder(tmp_path, Source(owner_url=platform.db.owner_url, media=None))
+
+    with pytest.raises(asyncio.CancelledError):
+        await BackupSchedule(folder=folder, keep=0, say=print).run()
+    assert waited_after == [2, 3, 5]

@@ -4,9 +4,11 @@ import asyncio
 from dataclasses import replace
 from datetime import timedelta
 from types import SimpleNamespace
+from unittest.mock import AsyncMock
 
 import pytest
 import pytest_asyncio
+from pydantic import SecretStr
 
 from ai_platform.doctor.health import check_health
 from ai_platform.doctor.report import State
@@ -22,19 +24,25 @@ from gateway.infrastructure.health_monitor import _INTERVAL_SECONDS
 from gateway.infrastructure.heartbeat_url import _find_problem
 from shared.config.settings import WahaSettings
 from shared.health.problems import Problem, ProblemKind
+from shared.health.service_calls import Cause, OutsideService, ServiceCall
+from shared.health.service_failures import service_watch
 from shared.kernel.clock import utc_now
 from shared.messaging.port import Queue
 from shared.persistence.unit_of_work import Transaction
+from shared.standby.gate import Gate, InstallationState, OnStandby, require_live
 from shared.version import VERSION
+from tests.support import rows
 from tests.support.fakes.fake_waha import OLD_VERSION, Hang, Reset, Status
 from tests.support.fakes.receiver import Reply
-from tests.support.gateway.app import KEYS, a_key, a_shop
+from tests.support.gateway.app import KEYS, a_key, a_member, a_shop
 from tests.support.gateway.console import console_member
 from tests.support.gateway.team import a_browser
+from tests.support.waiting import until
 
 PHONE = "+6281200001234"
 STALLED = "Server tidak memproses pesan"
 LOST = f"Nomor {PHONE} terputus"
+WAITING = "Pelanggan menunggu lebih dari lima menit"
 GB = 10**9
 QUEUED = "SELECT payload->>'text' FROM queue_messages WHERE kind = 'alert.whatsapp'"
 
@@ -45,7 +53,9 @@ async def shop(platform, monkeypatch):
     monkeypatch.setattr("shared.health.checks.RELEASE_DATE", utc_now().date())
     for table in ("heartbeats", "off_server_backup", "queue_messages", "alert_senders"):
         await platform.db.execute(f"DELETE FROM {table}")
+    await platform.db.execute("UPDATE payment_accounts SET uses_invoices = false")
     await platform.db.execute("DELETE FROM model_health")
+    await platform.db.execute("DELETE FROM service_failures")
     await platform.db.execute("DELETE FROM backup_schedule")
     await platform.db.execute("UPDATE channels SET active = false")
     await platform.db.execute("INSERT INTO off_server_backup (copied_at) VALUES (platform_now())")
@@ -57,6 +67,7 @@ async def shop(platform, monkeypatch):
         "UPDATE channels SET base_url = $2, api_key_ciphertext = $3, phone = $4 WHERE id = $1",
         *(shop.channel_id, platform.waha.url, api_key, PHONE),
     )
+    await a_member(platform.db, shop, "admin")  # who can be told by e-mail
     return shop
 
 
@@ -157,6 +168,113 @@ async def test_a_model_without_credit_is_an_outage_of_its_shop_alone(platform, s
     assert "whoever runs the server" in await page(platform, shop, "health")
 
 
+async def a_simulator(platform, shop):
+    return await platform.db.fetchval(
+        "INSERT INTO channels (tenant_id, id, kind, name, session, state,"
+        " webhook_secret_ciphertext)"
+        " VALUES ($1, gen_random_uuid(), 'simulator', 'Second', 'second', 'working', '')"
+        " RETURNING id",
+        shop.id,
+    )
+
+
+async def a_waiting_chat(platform, shop, channel_id=None, **columns):
+    now = await platform.db.fetchval("SELECT platform_now()")
+    columns = {"first_unanswered_at": now} | columns
+    return await rows.a_conversation(platform.db, shop.id, channel_id or shop.channel_id, **columns)
+
+
+async def test_customers_who_wait_five_minutes_are_one_alert_and_fail_no_check(platform, shop):
+    owner = await a_browser(platform, shop, "owner")
+    neighbour = await a_browser(platform, await a_shop(platform.db))
+    for number in range(3):
+        await a_waiting_chat(platform, shop, address=f"628123000070{number}@c.us")
+
+    for minutes, count in ((3, 0), (2, 1), (60, 1)):
+        await platform.pass_time(minutes=minutes)
+        await platform.health.check()
+        assert owner.titles == [WAITING] * count
+
+    assert neighbour.titles == []
+    assert "/console/inbox?view=all" in await page(platform, shop, "health")
+    [(state, told)] = await doctor(platform)
+    assert state is State.NOTE
+    assert f"3 in the shop {shop.slug}" in told
+    await stop_worker(platform, "none")
+    assert await _find_problem(platform.health.database, platform.health.settings) is None
+
+
+async def test_a_customer_waits_until_the_reply_has_left(platform, shop):
+    chat = await a_waiting_chat(platform, shop, first_unanswered_at=None)
+    reply = await rows.a_send(platform.db, chat, queued=False)
+    await rows.a_send(platform.db, chat, kind="broadcast", queued=False)
+    await platform.db.execute(
+        "UPDATE conversations SET first_unanswered_at = NULL WHERE id = $1", chat.id
+    )
+    await platform.pass_time(minutes=5)
+    assert ProblemKind.CUSTOMERS_WAITING in await found(platform)
+
+    await platform.db.execute("UPDATE sends SET state = 'sent' WHERE id = $1", reply)
+    assert ProblemKind.CUSTOMERS_WAITING not in await found(platform)
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        "conversations SET owner = 'person' WHERE tenant_id",
+        "conversations SET owner = 'paused' WHERE tenant_id",
+        "conversations SET first_unanswered_at = platform_now() + '8 hours' WHERE tenant_id",
+        "channels SET is_test = true WHERE kind = 'simulator' AND tenant_id",
+        "channels SET active = false WHERE tenant_id",
+        "tenants SET ai_paused_at = now() WHERE id",
+        "tenants SET status = 'suspended' WHERE id",
+    ],
+)
+async def test_a_chat_in_which_the_ai_owes_no_customer_a_reply_may_wait(platform, shop, change):
+    channel_id = await a_simulator(platform, shop)
+    await a_waiting_chat(platform, shop, channel_id)
+    await platform.pass_time(minutes=5)
+    assert ProblemKind.CUSTOMERS_WAITING in await found(platform)
+
+    await platform.db.execute(f"UPDATE {change} = $1", shop.id)
+    assert ProblemKind.CUSTOMERS_WAITING not in await found(platform)
+
+
+async def test_a_cause_that_is_found_late_is_told_at_once_and_alone(platform, shop):
+    owner = await a_browser(platform, shop, "owner")
+    await a_waiting_chat(platform, shop)
+    await platform.pass_time(minutes=5)
+    await platform.db.execute(
+        "INSERT INTO model_health"
+        " (tenant_id, role, model, failing_since, is_unreachable, is_suspect, is_outage)"
+        " VALUES ($1, 'chat', 'luna', now(), true, true, true)",
+        shop.id,
+    )
+
+    await platform.health.check()
+    assert owner.titles == ["Penyedia model AI luna tidak menjawab"]
+    assert {state for state, _ in await doctor(platform)} == {State.NOTE}
+
+    await platform.pass_time(minutes=10)
+    await platform.db.execute("DELETE FROM model_health")
+    for minutes, later in ((0, []), (2, [WAITING])):  # the backlog gets time to end
+        await platform.pass_time(minutes=minutes)
+        await platform.health.check()
+        assert owner.titles[1:] == later
+
+
+async def test_a_lost_number_explains_only_its_own_waiting_customers(platform, shop):
+    second = await a_simulator(platform, shop)
+    await set_state(platform, shop, "stopped")
+
+    for number, channel_id in enumerate((shop.channel_id, second)):
+        await a_waiting_chat(platform, shop, channel_id, address=f"628123000070{number}@c.us")
+        await platform.pass_time(minutes=5)
+        await platform.health.check()
+        is_shown = "waited over five minutes" in await page(platform, shop, "health")
+        assert is_shown == (channel_id == second)
+
+
 async def test_a_restart_alerts_no_one_and_a_failed_push_is_retried(platform, shop):
     owner = await a_browser(platform, shop, "owner")
     for state in ("stopped", "working", "stopped"):
@@ -203,6 +321,130 @@ async def test_a_whatsapp_alert_waits_for_a_working_number(platform, shop):
     await set_state(platform, shop, "working")
     await platform.check_health()
     assert STALLED in await platform.db.fetchval(QUEUED)
+
+
+@pytest.fixture
+def without_smtp(platform, monkeypatch):
+    configure(platform, monkeypatch, "email", smtp_host=None)
+    monkeypatch.setattr(platform.health, "alerts", HealthAlerts(platform.health.alerts.sender))
+
+
+def mailed(platform, member_id):
+    mails = (each for each in platform.mailbox.messages if str(member_id) in each["To"])
+    return [mail["Subject"].partition(": ")[2] for mail in mails]
+
+
+async def test_a_shop_that_loses_its_last_device_is_told_so_and_later_of_the_outage(
+    platform, shop, without_smtp
+):
+    await an_owner_on_whatsapp(platform, shop)
+    assert await found(platform) == []
+
+    platform.push.script(Reply(410))
+    await set_state(platform, shop, "failed")
+    await platform.check_health()
+    assert await found(platform) == ["number_disconnected", "no_alert_route"]
+
+    await set_state(platform, shop, "working")
+    await stop_worker(platform, "")
+    await platform.check_health()
+    await platform.health.check()
+    assert sorted(text.splitlines()[0] for (text,) in await platform.db.fetch(QUEUED)) == [
+        "🔔 Belum ada yang bisa dikabari saat gangguan",
+        f"🔔 Sebelumnya: {LOST}",
+    ]
+    assert "Nobody can be told" in await page(platform, shop, "home")
+    assert [state for state, _ in await doctor(platform)] == [State.NOTE]
+
+
+async def test_failing_sends_are_told_by_whatsapp_only_afterwards(platform, shop, without_smtp):
+    await an_owner_on_whatsapp(platform, shop)
+    await platform.db.execute("DELETE FROM push_subscriptions WHERE tenant_id = $1", shop.id)
+    await stop_worker(platform, "")
+    watch = service_watch(platform.health.database)
+    call = ServiceCall(shop.id, OutsideService.WHATSAPP, subject_id=shop.channel_id, name="WAHA")
+
+    await watch.record(call, Cause.NO_ANSWER)
+    await platform.check_health()
+    await watch.clear(call)
+    await platform.health.check()
+
+    [told] = [text for (text,) in await platform.db.fetch(QUEUED) if "(WAHA)" in text]
+    assert "Sebelumnya: Server WhatsApp" in told
+
+
+async def test_an_agents_device_or_a_muted_one_is_no_route(platform, shop, without_smtp):
+    await a_browser(platform, shop)
+    owner = await a_browser(platform, shop, "owner")
+    await owner.call("PUT", body={"kinds": ["order_paid"]})
+    assert await found(platform) == ["no_alert_route"]
+
+
+@pytest.mark.parametrize(("status", "more"), [(403, ["no_alert_route"]), (503, [])])
+async def test_a_refused_device_is_no_route(platform, shop, without_smtp, status, more):
+    await a_browser(platform, shop, "owner")
+    platform.push.script(Reply(status))
+    await set_state(platform, shop, "failed")
+
+    await platform.check_health()
+
+    assert await found(platform) == ["number_disconnected", *more, "service_failing"]
+
+
+async def test_an_outage_is_mailed_once_to_an_owner_who_set_up_nothing(platform, shop):
+    owner, _ = await a_member(platform.db, shop, "owner")
+    agent, _ = await a_member(platform.db, shop)
+    platform.mailbox.refusals += ["451 Try later"] * 2
+    await set_state(platform, shop, "failed")
+    await platform.check_health()
+    assert mailed(platform, owner) == []
+
+    for state in ("failed", "failed", "working"):
+        await set_state(platform, shop, state)
+        await platform.check_health()
+    assert (mailed(platform, owner).count(LOST), mailed(platform, agent)) == (1, [])
+    assert f"Sebelumnya: {LOST}" not in mailed(platform, owner)
+
+
+async def test_a_hanging_push_holds_up_no_other_route_or_shop(platform, shop, monkeypatch):
+    owner = await a_browser(platform, shop, "owner")
+    await a_browser(platform, await a_shop(platform.db), "owner")
+    hanging = []
+    answered = asyncio.Event()
+
+    async def push(_, tenant_id, *rest):
+        hanging.append(tenant_id)
+        return await answered.wait()
+
+    monkeypatch.setattr(type(platform.health.alerts.sender), "push", push)
+    await stop_worker(platform, "commerce-agent")
+    checking = asyncio.create_task(platform.check_health())
+    await until(lambda: len(hanging) == 2 and mailed(platform, owner.id))
+
+    assert (mailed(platform, owner.id), checking.done()) == ([STALLED], False)
+    answered.set()
+    await checking
+
+
+@pytest.mark.parametrize(("state", "count"), [("replaced", 1), ("rehearsal", 0)])
+async def test_only_a_replaced_server_sends_one_last_alert(
+    platform, shop, monkeypatch, state, count
+):
+    owner = await an_owner_on_whatsapp(platform, shop)
+    gate = Gate()
+    gate.update(InstallationState(state))
+    monkeypatch.setattr("shared.health.checks.read_state", AsyncMock(return_value=gate.state))
+    titles = ["Server ini sudah diganti server hasil pemulihan"] * count
+
+    with gate.installed():
+        for hours in (0, 7):
+            await platform.pass_time(hours=hours)
+            await platform.health.check()
+            assert owner.titles == mailed(platform, owner.id) == titles
+        with pytest.raises(OnStandby):
+            await require_live()
+    assert await platform.db.fetchval(QUEUED) is None
+    await platform.pass_time(hours=-7)
 
 
 async def test_a_dead_messenger_is_not_reported_by_whatsapp_after_its_return(platform, shop):
@@ -322,6 +564,7 @@ async def test_a_session_that_stays_starting_is_alerted_and_restarted_with_backo
     assert "unable to send since" in told
     text = await page(platform, shop, f"settings/numbers/{shop.channel_id}")
     assert "Unable to send since" in text
+    assert "may still be missing" in text
     assert "/reconnect" in text
 
     session.after_restart = "WORKING"
@@ -472,7 +715,11 @@ async def test_overdue_tasks(platform, shop, queue, kind, minutes, expected):
         ("copied_at = copied_at - interval '47 hours'", []),
         ("copied_at = copied_at - interval '49 hours'", ["copy_failed"]),
         ("failure = 'The backup cannot be read back'", ["copy_failed"]),
-        ("failure = 'read back', failing_since = copied_at - interval '50 minutes'", []),
+        (
+            "failure = 'read back', failing_since = copied_at - interval '50 minutes'",
+            ["copy_retrying"],
+        ),
+        ("failure = 'read back', failing_since = copied_at", []),
         ("failure = 'read back', failing_since = copied_at - interval '1 hour'", ["copy_failed"]),
         ("checked_at = copied_at, copied_at = copied_at - interval '20 hours'", []),
         (
@@ -505,6 +752,54 @@ async def test_little_disk_warns_the_owner_on_every_page(platform, shop, monkeyp
     assert "nearly full" not in await page(platform, shop, "health", "agent")
     [(state, told)] = await doctor(platform, tmp_path)
     assert (state, "3000 MB are free" in told) == (State.NOTE, True)
+
+
+async def test_the_owner_is_told_what_xendit_costs(platform, shop):
+    owner = await a_browser(platform, shop, "owner")
+    text = await page(platform, shop, "settings/payment-methods")
+    for fact in ("Recommended for a small shop", "(KTP)", "At least US$50", "registered business"):
+        assert fact in text
+
+    url = "/v1/crm/payment-accounts"
+    key = await a_key(platform.db, shop)
+    xendit = {"provider": "xendit", "is_default": True}
+    test = {"name": "Uji", "is_production": False, "secret_key": "xnd_development_x"}
+    assert (await platform.http.post(url, headers=key, json=xendit | test)).is_success
+    assert await found(platform) == []
+
+    live = {"name": "Toko", "is_production": True, "secret_key": "xnd_production_x"}
+    created = await platform.http.post(url, headers=key, json=xendit | live)
+    await platform.check_health()
+    assert owner.titles == ["Link pembayaran memakai API lama Xendit"]
+    assert "that costs about US$250" in await page(platform, shop, "settings/payment-methods")
+    assert "payment-methods#accounts" in await page(platform, shop, "health")
+    assert [state for state, _ in await doctor(platform)] == [State.NOTE]
+
+    moved = {"uses_invoices": False}
+    await platform.http.patch(created.headers["location"], headers=key, json=moved)
+    assert await found(platform) == []
+
+
+async def test_wahas_age_counts_from_the_version_that_it_reports(platform, shop, monkeypatch):
+    key = SecretStr(platform.waha.api_key)
+    configure(platform, monkeypatch, "waha", waha_server_url=platform.waha.url, waha_api_key=key)
+
+    for version, hours, expected in (
+        (platform.waha.version, 1, []),
+        ("nightly", 1, []),
+        (OLD_VERSION, 0, []),
+        (OLD_VERSION, 1, ["old_waha"]),
+    ):
+        monkeypatch.setattr(platform.waha, "version", version)
+        await platform.pass_time(hours=hours)
+        assert await found(platform) == expected
+    assert [state for state, _ in await doctor(platform)] == [State.NOTE]
+
+    for fault in (Status(401), Status(500), Reset()):
+        platform.waha.fault("/api/server/version", fault)
+        await platform.pass_time(hours=1)
+        assert await found(platform) == []
+    await platform.pass_time(hours=-6)  # or the sessions of later tests have expired
 
 
 async def test_advice_is_for_home_and_settings_of_a_live_shop(platform, shop, monkeypatch):
@@ -549,7 +844,9 @@ async def test_doctor_notes_a_missing_temporary_privilege(platform):
         await platform.db.execute(f'GRANT TEMPORARY ON DATABASE "{name}" TO PUBLIC')
 
 
-@pytest.mark.parametrize("kind", [each for each in ProblemKind if not each.is_about_model])
+@pytest.mark.parametrize(
+    "kind", [each for each in ProblemKind if not (each.is_about_model or each.is_about_service)]
+)
 def test_each_problem_has_its_wording_in_both_languages(kind):
     english, indonesian = (Problem(kind, "No. 1").wording(each) for each in ("en", "id"))
     assert all(

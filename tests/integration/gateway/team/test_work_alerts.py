@@ -66,6 +66,24 @@ async def test_money_to_return_alerts_only_those_who_may_refund_and_want_to(plat
     assert [title for title in agent.titles + muted.titles if "is paid" not in title] == []
 
 
+async def test_a_tickets_alert_names_its_subject_in_the_members_language(platform, work):
+    owner = await a_browser(platform, work.shop, "owner")
+    await work.ticket()
+    await platform.work()
+
+    await platform.db.execute("UPDATE memberships SET language = 'id' WHERE id = $1", owner.id)
+    await platform.db.execute(
+        """UPDATE tickets SET system_text = '{"code": "couriers_refuse", "values": {}}'"""
+        " WHERE tenant_id = $1",
+        work.shop.id,
+    )
+    await platform.pass_time(hours=5)
+    await platform.work()
+
+    subjects = [alert["body"].partition(": ")[2] for alert in owner.alerts]
+    assert subjects == ["Transfer dua kali", "Biteship tidak memberikan tarif ongkir"]
+
+
 async def test_a_ticket_alerts_nobody_who_cannot_open_it(platform, work):
     others = [
         await a_browser(platform, work.shop, **member)

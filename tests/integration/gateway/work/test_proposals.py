@@ -163,7 +163,8 @@ async def test_a_refused_proposal_stays_open(sale):
     order = await sale.order()
     too_many = await sale.order(quantity=51)
     assert "Not enough stock of Gamis" in await sale.page()
-    assert await sale.tap(too_many) != "done"
+    await sale.tap(too_many)  # without the card's warning
+    assert await sale.books() == []
     assert await sale.tap(order, total=190_000) == "proposal_total_changed"
 
     await sale.work.db.execute(
@@ -218,6 +219,17 @@ async def test_two_equal_proposals_are_two_sales(sale):
     orders = [await sale.order(), await sale.order()]
     assert [await sale.tap(each) for each in orders] == ["done", "done"]
     assert len(await sale.books()) == 2
+
+
+async def test_the_payment_of_a_dismissed_change_goes_to_the_order_that_stands(sale, work):
+    original = await sale.by_hand()
+    change = await sale.order(quantity=3, replaces=UUID(original["id"]))
+    payment = await sale.payment(change, 200_000)
+
+    await work.must("POST", f"/proposals/{change}/dismiss", {})
+
+    assert await sale.tap(payment) == "done"
+    assert await sale.books() == [(200_000, 200_000)]
 
 
 async def test_a_payment_waits_for_a_proposed_change_of_its_order(sale):
@@ -319,6 +331,15 @@ async def test_a_payment_pays_an_expired_or_cod_order(sale, work, state):
 
     assert await sale.tap(payment) == "done"
     assert await sale.stored("orders", "total - paid") == [0]
+
+
+async def test_a_transfer_that_was_rounded_up_takes_one_tap(sale, work):
+    variant = "/products/{product_id}/variants/{variant_id}".format(**work._items["GAMIS-M"])
+    await work.must("PATCH", variant, {"price": {"amount": 100_250, "currency": "IDR"}})
+    payment = await sale.payment((await sale.by_hand())["id"], 201_000, "qris")
+
+    assert await sale.tap(payment) == "done"
+    assert await sale.stored("orders", "total, paid") == [(201_000, 201_000)]
 
 
 async def test_too_much_money_is_edited_in_the_usual_dialog(sale):

@@ -1,5 +1,6 @@
 """A recent credit that may pay an order is open work for those who read the bank."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -7,6 +8,7 @@ import pytest
 from shared.kernel.clock import utc_now
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
+from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.work import lines_of
 
 TRANSFERS = "Transfers to confirm"
@@ -56,3 +58,37 @@ async def test_with_a_proof_its_approval_shows_the_line_to_those_who_may(
     assert "Your bank shows" in shown
     assert "&lt;b&gt;SARI" in shown
     assert "Your bank shows" not in await text_of(http, dialog, cashier)
+
+
+async def test_a_proofs_dialog_takes_the_amount_that_came(http, work, owner):
+    await work.transfer(amount=5_000)
+    methods = {"methods": ["bank_transfer"], "bank_accounts": [ACCOUNT], "unique_amount": True}
+    await work.must("PUT", "/payment-methods", methods)
+    order = await work.placed(("GAMIS-M", 1))
+    await work.proof(order)
+    url = f"/console/orders/{order['id']}/approve-proof"
+    assert "No bank line fits" in await text_of(http, url, owner)
+    _, line = await work.transfer(amount=100_000)
+
+    dialog = await text_of(http, url, owner)
+    form = dict(re.findall(r'name="(amount|paid_at)"[^>]*value="([^"]*)"', dialog))
+    assert order["total"]["amount"] > 100_000
+    assert form["amount"] == "100.000"
+    assert (await http.post(url, data=form, headers=owner)).is_success
+
+    assert (await work.must("GET", f"/orders/{order['id']}"))["status"] == "paid"
+    assert (await work.must("GET", f"/bank-lines/{line['id']}"))["links"]
+
+
+async def test_a_proofs_dialog_takes_no_amount_that_may_be_another_customers(http, work, owner):
+    methods = {"methods": ["bank_transfer"], "bank_accounts": [ACCOUNT], "unique_amount": True}
+    await work.must("PUT", "/payment-methods", methods)
+    order = await work.placed(("GAMIS-M", 1))
+    await work.placed(("GAMIS-M", 1))
+    await work.proof(order)
+    await work.transfer(amount=100_000)
+
+    dialog = await text_of(http, f"/console/orders/{order['id']}/approve-proof", owner)
+
+    assert "Your bank shows Rp100.000" in dialog
+    assert 'value="100.000"' not in dialog

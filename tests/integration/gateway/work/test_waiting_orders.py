@@ -183,3 +183,13 @@ async def test_only_an_approval_extends_credit_to_a_larger_basket(work, is_appro
         await confirm_order(uow, order, order.recap, at=at)
 
     assert order.collect_later is is_approved
+
+
+async def test_the_page_explains_a_reservation_past_its_deadline(http, work, owner):
+    order_id = (await work.placed(method="bank_transfer"))["id"]
+    page = f"/console/orders/{order_id}"
+    assert "reserved until" in await text_of(http, page, owner)
+
+    await work.db.execute("UPDATE orders SET expires_at = confirmed_at WHERE id = $1", order_id)
+
+    assert "stay reserved past the deadline" in await text_of(http, page, owner)

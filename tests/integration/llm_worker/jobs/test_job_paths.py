@@ -250,12 +250,47 @@ async def test_a_provider_that_says_when_is_waited_for_and_no_retry_counts(
     job = await path.job(job_id)
     assert (job["status"], job["retry_count"]) == ("RETRYING", 0)
     due = await path.due_in(job_id)
-    assert 595 <= due <= 900
+    assert 595 <= due <= 720
     await path.later(590)
     assert len(path.llm.requests) == 1
     await path.later(due)
     assert await path.status(job_id) == "COMPLETED"
     await path.assert_clean()
+
+
+@pytest.mark.parametrize(("last", "status"), [(ANSWER, "COMPLETED"), (Fault(503), "FAILED")])
+async def test_an_outage_that_outlasts_its_pause_gets_one_more_run(
+    path: JobPath, last: Any, status: str
+) -> None:
+    path.worker = path.a_worker(llm_max_retries=0)
+    path.llm.script(Fault(503, {"retry-after": "40"}), Fault(503), Fault(503), last)
+    job_id = await path.submit(max_retries=1, deadline=3600)
+    await path.settle()
+    assert await path.due_in(job_id) <= 48
+
+    await path.rest()
+    job = await path.job(job_id)
+    assert (job["status"], job["retry_count"], job["run"]) == (status, 1, 4)
+    assert job["finished_at"] - job["created_at"] >= timedelta(seconds=180)
+    await path.assert_clean()
+
+
+async def test_the_last_run_leaves_time_for_the_fallback_agent(path: JobPath) -> None:
+    path.worker = path.a_worker(llm_max_retries=0)
+    path.llm.script(Fault(503, {"retry-after": "31"}), Fault(503))
+    job_id = await path.submit(
+        pipeline="multi",
+        needs_moderation=False,
+        fallback_on_error=True,
+        max_retries=0,
+        deadline=170,
+    )
+    await path.settle()
+    await path.later(40)
+
+    job = await path.job(job_id)
+    assert (job["status"], job["run"]) == ("RETRYING", 2)
+    assert job["deadline_at"] - job["next_retry_at"] >= timedelta(seconds=20)
 
 
 async def test_an_open_circuit_is_waited_for_and_no_retry_counts(path: JobPath) -> None:

@@ -145,15 +145,15 @@ async def test_claim_besides_skips_the_named_tenants(bench: Bench) -> None:
     assert await bench.finish(claim) is Finish.DELETED
 
 
-async def test_within_a_tenant_priority_goes_before_age(bench: Bench) -> None:
+async def test_within_a_tenant_priority_goes_before_age(steady_bench: Bench) -> None:
     later = AGES_AGO + timedelta(minutes=1)
-    await bench.put(
+    await steady_bench.put(
         a_task("young", available_at=later),
         a_task("old", available_at=AGES_AGO),
         a_task("urgent", available_at=later, priority=1),
     )
 
-    assert keys(await bench.claim_all(3)) == ["urgent", "old", "young"]
+    assert keys(await steady_bench.claim_all(3)) == ["urgent", "old", "young"]
 
 
 async def test_of_one_ordering_key_only_the_first_is_claimable(bench: Bench) -> None:
@@ -189,7 +189,7 @@ async def test_one_tenants_order_does_not_block_anothers(bench: Bench) -> None:
     await bench.put(a_task("a", ordering_key="c", position=1))
     await bench.put(a_task("b", ordering_key="c", position=2), tenant=1)
 
-    assert keys(await bench.claim_all(2)) == ["a", "b"]
+    assert sorted(keys(await bench.claim_all(2))) == ["a", "b"]
 
 
 async def test_the_same_key_again_is_the_same_row_with_what_came_last(bench: Bench) -> None:

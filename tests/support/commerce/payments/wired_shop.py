@@ -18,6 +18,7 @@ from commerce_agent.infrastructure.payment.payment_gateways import (
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.sandbox_payments import SqlSandboxPayments
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.health.service_failures import service_watch
 from shared.inbox import InboxEvent, InboxWriter
 from shared.kernel.clock import utc_now
 from shared.security.crypto import KeyRing
@@ -77,7 +78,12 @@ async def wire(payment_env: PaymentEnv, fake: F) -> AsyncIterator[WiredShop[F]]:
             midtrans_server=fake.url,
             xendit_server=fake.url,
         )
-        gateways = StoredPaymentGateways(accounts=accounts, providers=providers, has_sandbox=False)
+        gateways = StoredPaymentGateways(
+            accounts=accounts,
+            providers=providers,
+            has_sandbox=False,
+            watch=service_watch(payment_env.database),
+        )
         wired = replace(payment_env, account=account, gateways=cast(Any, gateways))
         wired.handlers[f"inbox.{account.provider}"] = PaymentWebhookHandler(uow, gateways).handle
         yield WiredShop(wired, fake)

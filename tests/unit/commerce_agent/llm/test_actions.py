@@ -232,7 +232,7 @@ async def test_harmless_spellings_are_decoded(tool, args, received):
         {"items": '[{"product": "p1\\u0000", "quantity": 3}]'},
         {"items": "[" * 200 + "]" * 200},
         {"items": "[{"},
-        *({"items": [P1 | {"quantity": text}]} for text in ("1.000", "1,5", "1.5", "", "-1", True)),
+        *({"items": [P1 | {"quantity": text}]} for text in ("1.000", "1,5", "0", "", "-1", True)),
     ],
 )
 async def test_unknown_and_ambiguous_arguments_are_refused(args):

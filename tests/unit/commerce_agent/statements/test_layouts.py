@@ -205,3 +205,15 @@ def test_another_banks_columns_are_chosen_by_name_or_position():
     assert caught.value.data["found"] == list(by_name)
     assert lines_of(files.other_bank(), columns=by_name) == LINES
     assert lines_of(without_header, columns=by_position) == LINES
+
+
+@pytest.mark.parametrize(
+    ("spent", "received"),
+    [("Uang Keluar", "Uang Masuk"), ("Pengeluaran", "Pemasukan"), ("MONEY_OUT", "MONEY_IN")],
+)
+def test_a_direction_can_be_in_words(spent, received):
+    rows = f"03/11/2026,Kopi,{spent},Rp52.500\n04/11/2026,Sari,{received},Rp80.000"
+
+    parsed = statement(f"Tanggal,Deskripsi,Tipe,Nominal\n{rows}")
+
+    assert parsed.values("amount") == ["-52500.00", "80000.00"]

@@ -73,6 +73,8 @@ def test_a_locked_workbook_opens_only_with_its_password():
     assert statement(file, password="17081945").rows == statement(files.livin()).rows
 
 
-def test_a_pdf_is_refused_with_what_to_download():
-    with pytest.raises(UnreadableFile, match=r"PDF .* CSV or Excel instead"):
-        statement(b"%PDF-1.7\n1 0 obj\n<< /Encrypt 2 0 R >>", password="17081945")
+def test_a_column_that_names_spending_must_name_every_direction():
+    rows = [f"03/11/2026,Kopi,{kind},52500" for kind in ("Uang Keluar", "Top Up", "Cashback")]
+
+    with pytest.raises(BadStatement, match=r"Row 3 .* came in or went out"):
+        statement("\n".join(["Tanggal,Deskripsi,Tipe,Nominal", *rows]))

@@ -1,9 +1,11 @@
 import asyncio
+import random
 from datetime import timedelta
 
 import pytest
 from prometheus_client import REGISTRY
 
+from llm_worker.domain.services.job_retry import TryAgain, decide_retry
 from llm_worker.infrastructure.llm.circuit_breaker import (
     CircuitBreaker,
     CircuitBreakerConfig,
@@ -295,3 +297,26 @@ async def test_a_registry_resets_one_or_all() -> None:
     assert registry.states() == {"b": CircuitState.OPEN, "a": CircuitState.CLOSED}
     assert registry.reset() == 2
     assert registry.states() == {"b": CircuitState.CLOSED, "a": CircuitState.CLOSED}
+
+
+async def test_jobs_wait_while_a_refused_key_is_probed(
+    breaker: CircuitBreaker, time: FakeTime
+) -> None:
+    await fail(breaker, ModelQuotaSpent())
+    time.now += 60
+
+    async def probe() -> CircuitOpenError:
+        with pytest.raises(CircuitOpenError) as meanwhile:
+            await succeed(breaker)
+        return meanwhile.value
+
+    error = await breaker.call(probe)
+    decision = decide_retry(
+        error,
+        called=False,
+        retry_count=0,
+        max_retries=0,
+        left=timedelta(hours=1),
+        rng=random.Random(0),
+    )
+    assert isinstance(decision, TryAgain)

@@ -1,6 +1,7 @@
 """The pipeline of jobs over scripted models: who answers, what is kept, what is an error."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import timedelta
 from decimal import Decimal
 
@@ -14,6 +15,7 @@ from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.model_options import StructuredOutput
 from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.infrastructure.llm import model_call
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.errors import ModelRefused, ModelUnavailable
 from llm_worker.infrastructure.llm.langgraph_runner import LangGraphRunner
@@ -23,6 +25,7 @@ from llm_worker.infrastructure.llm.response_validator import (
     AnswerTruncated,
     InvalidResponse,
 )
+from llm_worker.infrastructure.llm.timeout import LLMTimeoutError
 from shared.config.settings import LlmSettings
 from shared.security.outbound import safe_transport
 from tests.support.fakes.scripted_model import Answer, ScriptedModel
@@ -58,7 +61,7 @@ class Models:
         self.models = {kind.value: ScriptedModel() for kind in AgentType}
         for name, script in answers.items():
             self.models[name] = ScriptedModel(*script)
-        time = FakeTime()
+        time = self.time = FakeTime()
         factory = LLMFactory(
             LlmSettings(),
             transport=lambda: safe_transport(()),
@@ -334,3 +337,33 @@ async def test_a_deadline_holds_for_the_whole_run() -> None:
     with pytest.raises(ModelUnavailable):
         await models.runner.run(a_config("main"), "", "?", deadline=timedelta(0))
     assert models.models["main"].calls == []
+
+
+@pytest.mark.parametrize(("deadline", "expected"), [(20, [15, 5]), (140, [110, 30])])
+async def test_a_hanging_model_leaves_time_for_a_fallback_agent_that_answers_errors(
+    monkeypatch: pytest.MonkeyPatch, deadline: int, expected: list[int]
+) -> None:
+    models = Models(main=["Terlambat."], fallback=["Maaf."])
+    timeouts = []
+
+    async def first_call_hangs(request, seconds, operation):
+        timeouts.append(seconds)
+        reply = await request
+        if len(timeouts) == 1:
+            await models.time.sleep(seconds)
+            raise LLMTimeoutError(seconds, operation)
+        return reply
+
+    monkeypatch.setattr(model_call, "with_timeout", first_call_hangs)
+    fallback = replace(agents()[AgentType.FALLBACK], answers_after=lambda _: True)
+
+    text, _, agent = await models.runner.run_multi_agent(
+        a_config("main"),
+        {AgentType.FALLBACK: fallback},
+        "Ada kopi?",
+        needs_moderation=False,
+        deadline=timedelta(seconds=deadline),
+    )
+
+    assert (text, agent) == ("Maaf.", AgentType.FALLBACK)
+    assert timeouts == expected

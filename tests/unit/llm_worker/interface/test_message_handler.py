@@ -94,6 +94,7 @@ class MemoryJobStore:
         delay: timedelta,
         counted: bool,
         error: str,
+        reserve: timedelta = timedelta(0),
     ) -> None:
         self._tell("retry", counted, record.tokens)
 

@@ -21,6 +21,14 @@ async def test_it_beats_while_the_block_runs_and_ends_with_it(tmp_path: Path) ->
     assert age(run_dir, "messenger") is None
 
 
+async def test_a_service_stays_alive_when_one_of_its_processes_stops(tmp_path: Path) -> None:
+    async with heartbeat(tmp_path, "messenger"):
+        async with heartbeat(tmp_path, "messenger"):
+            pass
+        assert is_alive(tmp_path, "messenger")
+    assert not is_alive(tmp_path, "messenger")
+
+
 async def test_missed_beats_are_noticed(tmp_path: Path) -> None:
     async with heartbeat(tmp_path, "messenger"):
         stale = (tmp_path / "messenger.heartbeat").stat().st_mtime - STALE_AFTER.total_seconds()

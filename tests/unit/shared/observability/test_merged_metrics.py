@@ -1,7 +1,10 @@
 """Several processes on one page of metrics: valid text, each sample with its process."""
 
+import asyncio
+import sys
 from pathlib import Path
 
+import pytest
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 from prometheus_client.parser import text_string_to_metric_families
 
@@ -67,3 +70,57 @@ async def test_neighbours_are_asked_and_we_are_not_asked_twice(tmp_path: Path) -
         assert samples(await read_all("gateway", tmp_path), NAME) == {"web": 1.0}
     assert samples(await read_all("gateway", tmp_path), NAME) == {"gateway": 1.0}
     assert samples(await read_all("gateway", None), NAME) == {"gateway": 1.0}
+
+
+WORKER = """
+import sys
+from prometheus_client import Counter
+from shared.observability.process import run_service
+
+async def serve(settings, stop):
+    Counter("merge_jobs", "").inc(int(sys.argv[1]))
+    print("ready", flush=True)
+    await stop.wait()
+
+run_service("worker", serve)
+"""
+
+
+@pytest.mark.slow
+async def test_each_worker_counts_through_stops_and_crashes(tmp_path, monkeypatch):
+    monkeypatch.setenv("RUN_DIR", str(tmp_path))
+    workers = []
+
+    async def start(jobs):
+        command = (sys.executable, "-c", WORKER, str(jobs))
+        workers.append(
+            await asyncio.create_subprocess_exec(*command, stdout=asyncio.subprocess.PIPE)
+        )
+        await workers[-1].stdout.readuntil(b"ready\n")
+        return workers[-1]
+
+    async def counted():
+        lines = (await read_all("gateway", tmp_path)).decode().splitlines()
+        name = "merge_jobs_total"
+        return [line.removeprefix(name) for line in lines if line.startswith(name)]
+
+    second = '{process="worker",replica="2"} 20.0'
+    try:
+        first = await start(10)
+        await start(20)
+        assert await counted() == ['{process="worker"} 10.0', second]
+
+        first.kill()
+        await first.communicate()
+        successor = await start(30)
+        assert await counted() == ['{process="worker"} 30.0', second]
+
+        successor.terminate()
+        await successor.communicate()
+        assert successor.returncode == 0
+        assert await counted() == [second]
+    finally:
+        for worker in workers:
+            if worker.returncode is None:
+                worker.kill()
+                await worker.communicate()

@@ -10,10 +10,11 @@ _BOOKKEEPING_TABLES: Final = frozenset(
     {
         *("backup_requests", "backup_schedule", "installation", "missing_media"),
         *("off_server_backup", "heartbeats", "login_failures", "queue_messages"),
+        "service_failures",
     }
 )
 _BOOKKEEPING_COLUMNS: Final = {
-    "alert_senders": {"health_alerts"},
+    "alert_senders": {"health_alerts", "outages"},
     "api_keys": {"last_used_at"},
     "bank_readings": {"read_at", "complete_until"},
     "bank_feeds": {"accounts", "poll_at", "polled_at"},

@@ -18,11 +18,12 @@ from ai_platform.backup.create import Source
 from ai_platform.backup.folder import CHECK_INTERVAL, DAILY, DAY, FAILURES
 from ai_platform.backup.owner import has_table, open_as_owner
 from ai_platform.errors import CommandFailed, root_cause
-from ai_platform.standby.generations import require_current
+from ai_platform.standby.generations import require_current, stored_state
 from shared.config.settings import BackupSettings
 from shared.kernel.demo import DEMO_SLUGS, SELF_TEST_SHOP
 from shared.kernel.errors import Unavailable
 from shared.persistence.tables import backup_requests, off_server_backup, tenants
+from shared.standby.gate import InstallationState
 
 _LOCK: Final = 0x6275636B6574
 """Held while the bucket changes, so that no media are pruned that an upload relies on."""
@@ -48,6 +49,14 @@ async def copy_if_due(source: Source, *, max_age: timedelta = DAY) -> str | None
             await _record(connection, checked_at=func.platform_now())
 
 
+async def copy_if_changed(source: Source) -> str | None:
+    """Upload what the newest backup lacks, however young it is. On standby, do nothing."""
+    async with _locked(source) as connection:
+        if await stored_state(connection) is not InstallationState.LIVE:
+            return None
+        return await _copy(connection, source, DAILY, max_age=timedelta.max, is_paced=False)
+
+
 def min_age(size: int, *, is_requested: bool) -> timedelta:
     """Return the age at which a backup of ``size`` bytes may be followed by a recent one."""
     extra_wait = CHECK_INTERVAL * (size // _BYTES_PER_INTERVAL)
@@ -71,7 +80,12 @@ async def _locked(source: Source) -> AsyncIterator[AsyncConnection]:
 
 
 async def _copy(
-    connection: AsyncConnection, source: Source, kind: str, *, max_age: timedelta
+    connection: AsyncConnection,
+    source: Source,
+    kind: str,
+    *,
+    max_age: timedelta,
+    is_paced: bool = True,
 ) -> str | None:
     vault = Vault(source.recovery_key())
     copied_at, failure = await _record(connection)
@@ -91,7 +105,8 @@ async def _copy(
     # read before the snapshot, so that a change during the upload gets the next one
     requests = await _requests(connection)
     if previous and not _is_daily_due(names, now, max_age):
-        if not await _is_recent_due(source, previous, now, is_requested=bool(requests)):
+        must_wait = is_paced and await _is_too_young(previous, now, is_requested=bool(requests))
+        if must_wait or not (requests or await _is_outdated(source, previous)):
             if failure:  # it may have been in the deleting
                 await prune(vault, previous.name)
             await _record_outcome(connection, previous.index)
@@ -178,14 +193,14 @@ def _is_daily_due(names: list[str], now: datetime, max_age: timedelta) -> bool:
     return newest is None or abs(now - time_of(newest)) >= max_age
 
 
-async def _is_recent_due(
-    source: Source, previous: StoredBackup, now: datetime, *, is_requested: bool
-) -> bool:
+async def _is_too_young(previous: StoredBackup, now: datetime, *, is_requested: bool) -> bool:
     parts = await previous.vault.sizes(f"backups/{previous.name}")
     age = abs(now - time_of(previous.name))
-    if age < min_age(sum(parts.values()), is_requested=is_requested):
-        return False
-    if is_requested or previous.index.omitted:
+    return age < min_age(sum(parts.values()), is_requested=is_requested)
+
+
+async def _is_outdated(source: Source, previous: StoredBackup) -> bool:
+    if previous.index.omitted:
         return True
     return await data_checksum(source.owner_url) != previous.index.data_checksum
 

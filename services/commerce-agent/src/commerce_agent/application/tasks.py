@@ -61,6 +61,14 @@ def model_check_task(role: str) -> Task:
     return Task(queue=Queue.CRM_TASKS, kind=MODEL_CHECK_TASK, key=role)
 
 
+LIST_READING_TASK: Final = "import.read"
+
+
+def list_reading_task(run_id: UUID) -> Task:
+    """Build the task that reads an uploaded price list."""
+    return Task(queue=Queue.CRM_TASKS, kind=LIST_READING_TASK, key=str(run_id))
+
+
 REVIEW_TASK: Final = "conversation.review"
 
 
@@ -293,6 +301,11 @@ BANK_MATCH_TASK: Final = "bank_lines.match"
 def bank_match_task() -> Task:
     """Build the task that matches a shop's new bank lines, if their reading does not get to it."""
     return Task(queue=Queue.CRM_TASKS, kind=BANK_MATCH_TASK, key="new", delay=timedelta(minutes=1))
+
+
+def qris_settlement_task() -> Task:
+    """Build the task that matches a shop's QRIS settlements with its new receipts."""
+    return Task(queue=Queue.CRM_TASKS, kind=BANK_MATCH_TASK, key="qris")
 
 
 FEED_POLL_TASK: Final = "bank_feed.poll"

@@ -15,11 +15,16 @@ from typing import Any, Protocol, Self
 
 from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.bank_feeds import BankFeedStore
-from commerce_agent.application.ports.bank_lines import BankLineStore, BankMatchStore
+from commerce_agent.application.ports.bank_lines import (
+    BankLineStore,
+    BankMatchStore,
+    QrisSettlementStore,
+)
 from commerce_agent.application.ports.broadcasts import BroadcastRecipients
 from commerce_agent.application.ports.catalogue import Stock
 from commerce_agent.application.ports.channels import ChannelHistory
 from commerce_agent.application.ports.conversations.message_store import MessageStore
+from commerce_agent.application.ports.conversations.notice_store import NoticeStore
 from commerce_agent.application.ports.conversations.participants import Participants
 from commerce_agent.application.ports.conversations.private_contacts import PrivateContactStore
 from commerce_agent.application.ports.conversations.send_store import SendStore
@@ -102,6 +107,7 @@ class UnitOfWork(Protocol):
     expenses: ExpenseRepository
     money_accounts: MoneyAccountRepository
     bank_lines: BankLineStore
+    qris_settlements: QrisSettlementStore
     bank_matches: BankMatchStore
     courier_payouts: CourierPayoutRepository
     payment_proofs: PaymentProofStore
@@ -127,6 +133,7 @@ class UnitOfWork(Protocol):
     messages: MessageStore
     out_of_order: OutOfOrderEventStore
     sends: SendStore
+    order_notices: NoticeStore
     notification_templates: NotificationTemplateStore
     whatsapp_templates: WhatsAppTemplateRepository
     turns: TurnStore

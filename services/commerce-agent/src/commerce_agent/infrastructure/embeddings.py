@@ -15,6 +15,8 @@ from commerce_agent.application.ports.knowledge import Embedder, EmbeddingFailed
 from commerce_agent.application.services.knowledge.search import SemanticSearch
 from commerce_agent.infrastructure.persistence.knowledge.search import SqlVectorStore
 from shared.config.settings import EmbeddingSettings
+from shared.health.service_calls import UNWATCHED
+from shared.health.service_failures import service_watch
 from shared.persistence.database import Database
 from shared.security.addresses import AddressRefused
 from shared.security.outbound import open_client
@@ -45,7 +47,8 @@ class HttpEmbedder:
         except (httpx2.HTTPError, AddressRefused) as error:
             raise EmbeddingFailed(f"the server is unreachable ({type(error).__name__})") from error
         if not response.is_success:
-            raise EmbeddingFailed(f"the server answered {response.status_code}")
+            status = response.status_code
+            raise EmbeddingFailed(f"the server answered {status}", status=status)
         try:
             data = _Response.model_validate_json(response.content).data
         except ValidationError as error:
@@ -116,4 +119,8 @@ async def open_embedder(settings: EmbeddingSettings) -> AsyncIterator[Embedder |
 
 def semantic_search(database: Database, embedder: Embedder | None) -> SemanticSearch | None:
     """Build the search by meaning, if there is a model."""
-    return SemanticSearch(embedder, SqlVectorStore(database)) if embedder else None
+    if embedder is None:
+        return None
+    # The first search after each start times out while a local model loads.
+    watch = UNWATCHED if isinstance(embedder, LocalEmbedder) else service_watch(database)
+    return SemanticSearch(embedder, SqlVectorStore(database), watch=watch)

@@ -51,6 +51,7 @@ _UNSETTLED: Final = ("in_queue", "in_progress", "login_retry")
 _SIGNS: Final = {"CR": 1, "DB": -1}
 _ID: Final = re.compile(r"[\w-]{1,100}", re.ASCII)
 _ZERO: Final = re.compile(r"0(\.0+)?")
+_POINTS: Final = re.compile(r"\bpoin", re.IGNORECASE)
 _UNREADABLE: Final = (KeyError, TypeError, ValueError, ArithmeticError, BadBankLine)
 
 
@@ -81,7 +82,7 @@ class MootaClient:
         await self.http.aclose()
 
     async def banks(self, token: str) -> list[FeedBank]:
-        listing = await self._list(token, "/bank")
+        listing = await self._list_banks(token)
         try:
             return [_bank(item) for item in listing.items if not _is_sandbox(item)]
         except _UNREADABLE:
@@ -99,17 +100,22 @@ class MootaClient:
         distinct = {str(item.get("mutation_id")): item for item in reversed(items)}
         own = [item for item in distinct.values() if item.get("bank_id", bank.id) == bank.id]
         lines = _lines(own, today)
+        movements = [item for item in own if not _ZERO.fullmatch(str(item.get("amount")))]
         # If none can be read, Moota has changed its format, and the owner must learn of it.
-        if not lines and not all(_ZERO.fullmatch(str(item.get("amount"))) for item in own):
+        if movements and not lines:
             raise FeedUnavailable
-        return FeedLines(lines, is_complete=len(distinct) >= listing.total)
+        return FeedLines(
+            lines,
+            is_complete=len(distinct) >= listing.total,
+            has_unreadable_line=len(lines) < len(movements) or len(items) < len(listing.items),
+        )
 
     async def refresh(self, token: str, bank: FeedBank) -> None:
         try:
             await self._change(token, "POST", f"/bank/{quote(bank.id, safe='')}/refresh")
-        except FeedRequestRefused as refusal:
-            if refusal.data["status"] == 422:
-                raise FeedOutOfPoints(status=422) from refusal
+        except FeedUnavailable as error:
+            if error.data.get("status") == 429:  # asked too often, which is no outage
+                raise FeedRequestRefused(status=429) from error
             raise
 
     async def set_webhook(self, token: str, url: str, secret: str | None) -> None:
@@ -152,6 +158,15 @@ class MootaClient:
             for number, own in by_account.items()
         ]
 
+    async def _list_banks(self, token: str) -> _Listing:
+        """Ask at the documented path, or else at the one that Moota's own plugin uses."""
+        try:
+            return await self._list(token, "/bank")
+        except FeedUnavailable as error:
+            if error.data.get("status") not in (404, 410):
+                raise
+        return await self._list(token, "/accounts")
+
     async def _list(self, token: str, path: str, **filters: str) -> _Listing:
         items: list[Any] = []
         total = 0
@@ -173,6 +188,9 @@ class MootaClient:
             response = await self._request(token, method, path, body)
         except FeedTokenRefused as error:  # a token may be allowed to read only
             raise FeedRequestRefused(status=error.data["status"]) from error
+        # Moota has no error codes, and refuses for other reasons with the same status.
+        if response.status == 422 and _POINTS.search(str(response.body)):
+            raise FeedOutOfPoints(status=422)
         # Only the status counts: the documented response to a new webhook has `"status": false`.
         if response.status >= 400:
             raise FeedRequestRefused(status=response.status)

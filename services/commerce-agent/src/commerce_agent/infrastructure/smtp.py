@@ -1,4 +1,4 @@
-"""The handler that sends queued e-mails through the operator's SMTP server."""
+"""Sending e-mails through the operator's SMTP server."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -9,11 +9,15 @@ from typing import Final
 from commerce_agent.application.tasks import Email, email_of
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
 from shared.config.settings import EmailSettings, is_public_url
+from shared.health.service_calls import Cause, OutsideService, ServiceCall
+from shared.health.service_failures import service_watch
 from shared.kernel.errors import Invalid, Unavailable
+from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
+from shared.standby.gate import require_live
 
 _TIMEOUT_SECONDS: Final = 20
 _MAX_AGE: Final = timedelta(hours=1)
@@ -42,7 +46,7 @@ class SmtpMailer:
         async with Transaction(self.database, claim.tenant_id) as tx:
             cipher = await cipher_of(tx.connection, claim.tenant_id, self.keys)
         try:
-            await self._send(self._message(email_of(claim, cipher), claim.key))
+            await self.send(claim.tenant_id, email_of(claim, cipher), claim.key)
         except MailServerUnavailable as error:
             if claim.age > _MAX_AGE:
                 raise EmailFailed(error.detail) from error
@@ -50,6 +54,14 @@ class SmtpMailer:
         async with Transaction(self.database, claim.tenant_id) as tx:
             tx.finish_with_commit(claim)
             await tx.commit()
+
+    async def send(self, tenant_id: TenantId, email: Email, key: str) -> None:
+        """Make one attempt. Raises `MailServerUnavailable`, or `EmailFailed` if that is final."""
+        await require_live()
+        message = self._message(email, key)
+        call = ServiceCall(tenant_id, OutsideService.EMAIL)
+        async with service_watch(self.database).calling(call, _explain):
+            await self._send(message)
 
     def _message(self, email: Email, key: str) -> EmailMessage:
         sender = self.settings.sender
@@ -95,6 +107,20 @@ class SmtpMailer:
             raise MailServerUnavailable from error
         except aiosmtplib.SMTPException as error:
             raise EmailFailed(f"The mail server cannot be used: {error.message}") from error
+
+
+def _explain(error: Exception) -> Cause | None:
+    import aiosmtplib
+
+    match error.__cause__:
+        case aiosmtplib.SMTPRecipientsRefused():  # one bad address
+            return None
+        case aiosmtplib.SMTPAuthenticationError():
+            return Cause.KEY_REFUSED
+        case OSError():
+            return Cause.NO_ANSWER
+        case _:
+            return Cause.ERROR
 
 
 def _failure(code: int) -> EmailFailed | MailServerUnavailable:

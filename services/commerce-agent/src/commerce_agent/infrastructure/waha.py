@@ -34,7 +34,7 @@ from shared.security.outbound import open_client
 from shared.waha.client import SessionState as WahaSessionState
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
-from shared.waha.errors import WahaRefused
+from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
 from shared.waha.identity import native_of
 from shared.waha.parsing import parse_message
 from shared.waha.session_config import config_staying_offline, config_with_engine_events
@@ -161,6 +161,8 @@ class StoredChannelFiles:
                 return await _from_waha(client, wanted)
             except WahaRefused as error:
                 raise FileGone from error
+            except WahaUnauthorized as error:  # the shop may still correct its key
+                raise WahaUnavailable(error.detail) from error
 
     async def _simulated(self, channel: Channel, wanted: FileReference) -> bytes:
         data = select(simulator_messages.c.content["data"].as_string()).where(

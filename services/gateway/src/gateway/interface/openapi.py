@@ -13,6 +13,7 @@ from fastapi.routing import iter_route_contexts
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.openapi_examples import EXAMPLES
 from shared.kernel import limits
 
 DESCRIPTION = """\
@@ -38,6 +39,8 @@ field `422 validation_failed`.
 **Formats.** Times are RFC 3339. Money is in minor units. A request may give any amount as
 `25000` or as `{"amount": 25000, "currency": "IDR"}`; another currency than the shop's returns
 `422 currency_mismatch`.
+
+**Examples** work on the demo's shop. To list them, search `/docs` for `example`.
 """
 
 _KEY: Final = "HTTPBearer"
@@ -133,6 +136,7 @@ def install(app: FastAPI) -> None:
                 _scopes(app),
             )
             _name_operations(app.openapi_schema, app)
+            _add_examples(app.openapi_schema)
         return app.openapi_schema
 
     app.openapi = document  # type: ignore[method-assign] # FastAPI's documented way
@@ -146,6 +150,12 @@ def _name_operations(document: dict[str, Any], app: FastAPI) -> None:
         for method, operation in document["paths"].get(path, {}).items():
             if method.upper() in (route.methods or ()):
                 operation["operationId"] = f"{prefix}{route.name}"
+
+
+def _add_examples(document: dict[str, Any]) -> None:
+    for path, method, operation in _operations(document):
+        if example := EXAMPLES.get(operation["operationId"]):
+            example.add_to(operation, method=method, path=path)
 
 
 def _scopes(app: FastAPI) -> Mapping[tuple[str, str], Collection[Scope]]:

@@ -8,6 +8,7 @@ from commerce_agent.application.services.bank_feeds.connection import BankFeedSe
 from commerce_agent.application.services.bank_feeds.webhook import FeedWebhook
 from commerce_agent.application.services.bank_lines.bookings import BankLineBookings
 from commerce_agent.application.services.bank_lines.comparisons import BankComparisonService
+from commerce_agent.application.services.bank_lines.private_lines import PrivateLineService
 from commerce_agent.application.services.bank_lines.service import BankLineService
 from commerce_agent.application.services.bank_lines.simulated import SimulatedTransfers
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
@@ -18,6 +19,7 @@ from commerce_agent.application.services.expenses import ExpenseService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.options import ListKind
+from commerce_agent.application.services.imports.reading.models import ReadingModelSource
 from commerce_agent.application.services.imports.runner import SheetImport
 from commerce_agent.application.services.imports.wizard import ImportWizard
 from commerce_agent.application.services.knowledge.documents import DocumentService
@@ -32,8 +34,10 @@ from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import CorrectionService
 from commerce_agent.application.services.orders.deals import DealService
+from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
+from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payment_questions import PaymentQuestionService
@@ -48,6 +52,9 @@ from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.restore_review import RestoreReviewService
+from commerce_agent.application.services.returns.counter_returns import (
+    CounterReturnService,
+)
 from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.application.services.shipments.booking import ShipmentService
 from commerce_agent.application.services.shipments.labels import ShippingLabelService
@@ -105,7 +112,9 @@ from gateway.application.services.storefront.catalogue import StorefrontCatalogu
 from gateway.application.services.storefront.images import StorefrontImages
 from gateway.wiring.container import BroadcastServices, CommerceServices, KnowledgeServices
 from gateway.wiring.resources import Resources
+from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.config.settings import is_public_url
+from shared.health.service_failures import service_watch
 from shared.kernel.clock import utc_now
 
 
@@ -167,6 +176,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
     wizard = ImportWizard(
         SqlImportStore(database),
         {ListKind.PRODUCTS: catalogue_sheets, ListKind.CUSTOMERS: customer_sheets},
+        ReadingModelSource(uow, SqlLLMSettingsSource(database, resources.keys)),
     )
     database.on_close(wizard.close)
     checks = PaymentStatusSync(uow, resources.gateways, StoredQrImages(resources.media))
@@ -174,10 +184,15 @@ def build_commerce(resources: Resources) -> CommerceServices:
     packing = PackingService(uow, SqlPackingQueries(database), overviews)
     couriers = HttpCourierGateways.of(resources.settings)
     database.on_close(couriers.aclose)
+    bank_comparisons = BankComparisonService(
+        SqlBankComparisonQueries(database), MoneyAccountService(uow, SqlCashBookQueries(database))
+    )
     bank_lines = BankLineService(uow, random.Random())
     moota = MootaClient.of(resources.settings)
     database.on_close(moota.aclose)
-    delivery_settings = DeliverySettings(uow, resources.keys, couriers)
+    delivery_settings = DeliverySettings(
+        uow, resources.keys, couriers, service_watch(resources.database)
+    )
     shipping = DeliveryService(uow, delivery_settings)
     manual_payments = ManualPaymentService(uow, checks, random.Random())
     tenants = TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now)
@@ -238,11 +253,11 @@ def build_commerce(resources: Resources) -> CommerceServices:
         simulated_transfers=SimulatedTransfers(uow, random.Random()),
         bank_line_queries=SqlBankLineQueries(database),
         statements=StatementService(uow, SqlTenantQueries(database), files, bank_lines),
-        bank_line_bookings=BankLineBookings(uow, random.Random()),
-        bank_comparisons=BankComparisonService(
-            SqlBankComparisonQueries(database),
-            MoneyAccountService(uow, SqlCashBookQueries(database)),
+        private_lines=PrivateLineService(
+            uow, bank_lines, SqlBankLineQueries(database), bank_comparisons
         ),
+        bank_line_bookings=BankLineBookings(uow, random.Random()),
+        bank_comparisons=bank_comparisons,
         bank_comparison_queries=SqlBankComparisonQueries(database),
         payment_settings=PaymentSettingsService(uow),
         payment_proofs=PaymentProofService(uow, manual_payments),
@@ -250,8 +265,11 @@ def build_commerce(resources: Resources) -> CommerceServices:
         cash_orders=CashOrderService(uow, manual_payments),
         deposits=DepositService(uow),
         returns=ReturnService(uow),
+        counter_returns=CounterReturnService(uow),
         return_queries=SqlReturnQueries(database),
         receivables=SqlReceivableQueries(database),
+        debts=DebtService(SqlReceivableQueries(database), overviews, manual_payments),
+        opening_balances=OpeningBalanceService(uow),
         payment_queries=SqlPaymentQueries(database),
         payment_accounts=resources.gateways.accounts,
         payment_probe=PaymentAccountProbe(resources.gateways),

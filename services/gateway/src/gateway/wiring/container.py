@@ -26,6 +26,7 @@ from commerce_agent.application.services.bank_feeds.connection import BankFeedSe
 from commerce_agent.application.services.bank_feeds.webhook import FeedWebhook
 from commerce_agent.application.services.bank_lines.bookings import BankLineBookings
 from commerce_agent.application.services.bank_lines.comparisons import BankComparisonService
+from commerce_agent.application.services.bank_lines.private_lines import PrivateLineService
 from commerce_agent.application.services.bank_lines.service import BankLineService
 from commerce_agent.application.services.bank_lines.simulated import SimulatedTransfers
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
@@ -65,8 +66,10 @@ from commerce_agent.application.services.orders.cash_orders import CashOrderServ
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import CorrectionService
 from commerce_agent.application.services.orders.deals import DealService
+from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
+from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payment_questions import PaymentQuestionService
@@ -87,6 +90,9 @@ from commerce_agent.application.services.quick_reply_service import QuickReplySe
 from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.restore_review import RestoreReviewService
+from commerce_agent.application.services.returns.counter_returns import (
+    CounterReturnService,
+)
 from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.application.services.shipments.booking import ShipmentService
 from commerce_agent.application.services.shipments.labels import ShippingLabelService
@@ -331,6 +337,7 @@ class CommerceServices:
     simulated_transfers: SimulatedTransfers
     bank_line_queries: BankLineQueries
     statements: StatementService
+    private_lines: PrivateLineService
     bank_line_bookings: BankLineBookings
     bank_comparisons: BankComparisonService
     bank_comparison_queries: BankComparisonQueries
@@ -340,8 +347,11 @@ class CommerceServices:
     cash_orders: CashOrderService
     deposits: DepositService
     returns: ReturnService
+    counter_returns: CounterReturnService
     return_queries: ReturnQueries
     receivables: ReceivableQueries
+    debts: DebtService
+    opening_balances: OpeningBalanceService
     payment_queries: SqlPaymentQueries
     payment_accounts: PaymentAccountService
     payment_probe: PaymentAccountProbe

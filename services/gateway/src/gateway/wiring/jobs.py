@@ -50,6 +50,7 @@ def build_jobs(resources: Resources) -> JobServices:
             partial(insert_jobs_directly, database),
             callback_hosts=AllowedHosts(settings.security.outbound_allow_hosts),
             default_max_retries=settings.llm.job_default_max_retries,
+            default_needs_moderation=settings.llm.job_default_needs_moderation,
         ),
         job_looks=status_reader,
         job_watch=JobWatcher(status_reader, cache, resources.stopping),

@@ -43,7 +43,7 @@ def build_shop_setup(
     commerce: CommerceServices,
 ) -> SetupServices:
     settings = resources.settings
-    store = SqlSetup(resources.database)
+    store = SqlSetup(resources.database, sends_email=bool(settings.email.smtp_host))
     base_url = settings.http.base_url
     # the operator named both servers, and inside a network they may have private addresses
     fetch = partial(_fetch, (*settings.outbound_hosts, urlsplit(base_url).hostname or ""))

@@ -59,7 +59,7 @@ def basket_of(result: Result) -> Basket | None:
             Line(
                 str(each["product"]),
                 str(each["name"]),
-                int(each["quantity"]),
+                each["quantity"],  # a fraction from the public page is passed on as it is
                 tuple(each.get("options", ())),
                 each.get("line", ""),
             )

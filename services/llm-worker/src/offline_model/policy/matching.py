@@ -36,7 +36,7 @@ class Match:
     @property
     def stock(self) -> int | None:
         stock = self.variant.get("stock")
-        return stock if isinstance(stock, int) else None
+        return int(stock) if isinstance(stock, int | float) else None
 
 
 @dataclass(frozen=True, slots=True)

@@ -58,7 +58,7 @@ def price_of(variant: Variant) -> int:
 
 def amount_of(price: str) -> int | None:
     """Parse a price into whole units: ``Rp25.000`` is 25000 and ``$12.50`` is 12."""
-    digits = re.sub(r"[.,]\d{1,2}(?!\d)", "", price)
+    digits = re.sub(r"[.,]\d{1,2}(?!\d)", "", price.partition("/")[0])
     digits = re.sub(r"\D", "", digits)
     return int(digits) if digits else None
 

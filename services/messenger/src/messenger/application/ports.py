@@ -80,6 +80,14 @@ class SendRepository(Protocol):
 
     async def load(self, tenant_id: TenantId, send_id: SendId) -> OutgoingMessage | None: ...
 
+    async def fail_too_old(self, send: OutgoingMessage) -> None:
+        """Fail the messages of this one's chat that have waited too long. Their tasks stay."""
+        ...
+
+    async def request_check(self, send: OutgoingMessage) -> bool:
+        """Have an order's notice checked if it may be outdated, and return whether it may be."""
+        ...
+
     async def take_slot(self, send: OutgoingMessage, gap: timedelta) -> timedelta:
         """Reserve a slot in the channel's rate limit and return the time until it is due."""
         ...

@@ -18,6 +18,7 @@ import structlog
 from messenger.application.bulkhead import ChannelBulkhead
 from messenger.application.metrics import SEND_SECONDS, SENDS
 from messenger.application.ports import Channel, Channels, SendRepository
+from messenger.application.provider_failures import explain, provider_call
 from messenger.domain import (
     MEDIA_NOT_SUPPORTED,
     ClaimOutcome,
@@ -38,6 +39,7 @@ from shared.channels.errors import (
     SessionNotReady,
     reason_of,
 )
+from shared.health.service_calls import UNWATCHED, ServiceWatch
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import ChannelId, ConversationId, SendId
 from shared.messaging.port import Claim, Postpone
@@ -47,6 +49,9 @@ log = structlog.get_logger()
 
 _NOW = timedelta(0)
 _BLOCKED_DELAY = timedelta(seconds=1)
+_CHECK_DELAY = timedelta(seconds=10)
+"""A finished check wakes its notice sooner."""
+_MAX_WAIT = timedelta(hours=1)
 _DATABASE_RETRY_DELAY = timedelta(seconds=1)
 _RECEIPT_INTERVAL = timedelta(milliseconds=500)
 _RECEIPT_CHECKS = 6
@@ -71,6 +76,7 @@ class SendHandler:
     monotonic: Callable[[], float]
     sleep: Callable[[float], Awaitable[object]]
     random: Random = field(default_factory=Random)
+    watch: ServiceWatch = UNWATCHED
     _failing_chats: dict[ChannelId, set[ConversationId]] = field(default_factory=dict, init=False)
 
     async def handle(self, claim: Claim) -> None:
@@ -99,6 +105,9 @@ class SendHandler:
     # -- pending messages --
 
     async def _deliver(self, claim: Claim, send: OutgoingMessage) -> None:
+        if send.is_order_notice and send.age > _MAX_WAIT:
+            await self.sends.fail_too_old(send)  # no claim reaches the messages behind it
+
         channel: Channel | None = None
         reserved_id = send.reserved_id
         if not send.doomed:
@@ -106,6 +115,7 @@ class SendHandler:
                 channel = await self.channels.open(send.tenant_id, send.channel_id)
                 reserved_id = await self._prepare(send, channel)
             except NotSent as error:
+                await self.watch.record(provider_call(send), explain(error))
                 await self._postpone(send, error)
         claimed_at = self.monotonic()
         try:
@@ -150,9 +160,13 @@ class SendHandler:
         if send.capabilities.pairing and channel.state not in ("working", "unknown"):
             await channel.ready()
             await self._report_state(send, "working")
-        if send.marks_read:
-            with suppress(SendRefused, SendUnknown):
-                await channel.mark_read(send)
+        if send.awaits_history or (send.is_order_notice and await self.sends.request_check(send)):
+            raise Postpone(_CHECK_DELAY)
+
+        may_be_down = send.marks_read and not await _is_answered(channel.mark_read(send))
+        if (may_be_down or send.is_order_notice) and not send.capabilities.read_back:
+            await channel.ready()  # a send with an unknown outcome could never be repeated
+
         if not send.is_broadcast or send.capabilities.ban_risk:
             await self._show_typing(send, channel)
         if send.capabilities.may_reorder:
@@ -172,8 +186,10 @@ class SendHandler:
             current = await self.sends.load(send.tenant_id, send.id)
 
     async def _show_typing(self, send: OutgoingMessage, channel: Channel) -> None:
-        with suppress(SendRefused, SendUnknown):
-            await channel.typing(send, on=True)
+        is_answered = await _is_answered(channel.typing(send, on=True))
+        if send.is_order_notice and not is_answered:
+            await channel.ready()  # a failing server could not show whether the notice went out
+
         await self.sleep(self.pace.typing(send.body, self.random).total_seconds())
         with suppress(SendRefused, SendUnknown):
             await channel.typing(send, on=False)
@@ -205,8 +221,10 @@ class SendHandler:
                 claim, send, number, SendState.SENT, native_id=held.native_id, error=held
             )
         except NotSent as error:
+            await self.watch.record(provider_call(send), explain(error))
             await self._not_sent(send, number, error, resend_delay(send.age, self.random))
         except SendUnknown as error:
+            await self.watch.record(provider_call(send), explain(error))
             await self._count_failing_chat(send)
             await self._mark_unknown(send, number, error.detail)
         else:
@@ -233,7 +251,7 @@ class SendHandler:
         await self._publish_change(send)
 
     async def _postpone(self, send: OutgoingMessage, error: NotSent) -> None:
-        """Postpone a message that was not claimed. It expires after an hour."""
+        """Postpone a message that was not claimed."""
         await self._note_session(send, error)
         self.channels.forget(send.channel_id)  # the next attempt sees whether it was restarted
         self._count(send, "held")
@@ -324,6 +342,8 @@ class SendHandler:
         self._count(send, state)
         log.info("send_ended", tenant_id=send.tenant_id, send_id=send.id, state=state.value)
         await self._publish_change(send)
+        if state is SendState.SENT and not send.capabilities.simulated:
+            await self.watch.clear(provider_call(send))
 
     async def _note_session(self, send: OutgoingMessage, error: NotSent) -> None:
         if isinstance(error, SessionNotReady):
@@ -350,6 +370,16 @@ class SendHandler:
 
     def _count(self, send: OutgoingMessage, outcome: str) -> None:
         SENDS.labels(send.channel_kind, outcome).inc()
+
+
+async def _is_answered(call: Awaitable[None]) -> bool:
+    """Make a call that may fail, and return whether the provider gave a clear answer."""
+    try:
+        with suppress(SendRefused):
+            await call
+    except SendUnknown:
+        return False
+    return True
 
 
 async def _leave_chat(send: OutgoingMessage, channel: Channel | None) -> None:

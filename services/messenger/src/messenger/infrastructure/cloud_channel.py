@@ -44,7 +44,8 @@ class CloudChannel:
         self._media = media
 
     async def ready(self) -> None:
-        """Do nothing: there is no session, and only a send shows whether the account works."""
+        """Check that Meta answers. Only a send shows whether the account works."""
+        await self._sender.ping()
 
     async def mark_read(self, send: OutgoingMessage) -> None:
         if send.unread:

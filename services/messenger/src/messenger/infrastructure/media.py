@@ -53,7 +53,7 @@ class OutgoingMedia:
         try:
             return await self.store.find(path)
         except Unavailable as error:
-            raise NotSent(error.detail) from error
+            raise NotSent(error.detail, is_of_storage=True) from error
 
     async def put(self, path: str, data: bytes) -> None:
         await self.store.put(path, data)

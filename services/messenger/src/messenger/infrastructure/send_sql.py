@@ -15,15 +15,28 @@ from shared.channels.waiting_sql import (
     NEEDS_PERSON_SQL,
 )
 
+_IS_TOO_OLD = """
+    CASE WHEN s.notice IS NOT NULL AND ch.active
+         THEN s.created_at < platform_now() - interval '7 days'
+         ELSE s.created_at < platform_now() - interval '1 hour'
+              AND (s.released_by IS NULL OR s.notice IS NOT NULL) END
+"""
+"""An order's notice outlives an outage, unless its number is switched off or abandoned."""
+
 LOAD = text(
-    """
+    f"""
     SELECT s.*, c.address, ch.kind AS channel_kind,
            coalesce(ch.ai_mode, (SELECT ai_mode FROM customers WHERE tenant_id = c.tenant_id
                                  AND id = c.customer_id)) IS NOT NULL AS has_mode,
            platform_now() - s.created_at AS age,
            coalesce(platform_now() - s.claimed_at, interval '0') AS since_claim,
            coalesce(platform_now() - s.unknown_since, interval '0') AS unknown_for,
-           (s.created_at < platform_now() - interval '1 hour' AND s.released_by IS NULL)
+           s.kind = 'follow_up' AND s.author IS NULL AND ch.heard_until IS NOT NULL
+           AND (SELECT count(*) = 0 FROM sends e WHERE e.tenant_id = s.tenant_id
+                AND e.conversation_id = s.conversation_id AND e.seq > s.seq
+                AND e.state = 'pending' AND e.kind NOT IN ('follow_up', 'broadcast')
+           ) AS awaits_history,
+           {_IS_TOO_OLD}
            OR (s.kind IN ('ai', 'holding')
                AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch))
            OR (s.kind = 'follow_up' AND follow_up_obstacle(s.tenant_id, s.reply_id) IS NOT NULL)
@@ -55,8 +68,32 @@ LOAD = text(
     JOIN conversations c ON c.tenant_id = s.tenant_id AND c.id = s.conversation_id
     JOIN channels ch ON ch.tenant_id = s.tenant_id AND ch.id = s.channel_id
     WHERE s.tenant_id = :tenant AND s.id = :send
+    """  # noqa: S608 - a constant
+)
+
+FAIL_TOO_OLD = text(
+    f"""
+    UPDATE sends s SET state = 'failed', error_code = 'too_old', ended_at = platform_now()
+    FROM channels ch
+    WHERE s.tenant_id = :tenant AND s.conversation_id = :conversation AND s.state = 'pending'
+      AND ch.tenant_id = s.tenant_id AND ch.id = s.channel_id AND {_IS_TOO_OLD}
+    RETURNING s.id, s.kind, s.ended_at
+    """  # noqa: S608 - a constant
+)
+
+NOTICE_STATE = text(
+    """
+    SELECT coalesce(s.checked_at, s.created_at) < platform_now() - interval '30 seconds'
+               AS has_waited,
+           EXISTS (
+               SELECT FROM jsonb_to_recordset(s.notice -> 'orders') seen (id uuid, version bigint)
+               WHERE seen.version IS DISTINCT FROM (
+                   SELECT version FROM orders WHERE tenant_id = :tenant AND id = seen.id)
+           ) AS has_changed
+    FROM sends s WHERE s.tenant_id = :tenant AND s.id = :send
     """
 )
+"""Whether time has passed, or an order has changed, since a notice was written or checked."""
 
 READ_STATE = text(
     f"""

@@ -22,6 +22,7 @@ from messenger.infrastructure.service_window import enforce_window
 from messenger.infrastructure.undelivered import lock_conversation, report_undelivered
 from shared.channels.choices import Choices
 from shared.channels.errors import SENDS_FAILING, SendUnknown
+from shared.channels.notices import notice_check_task
 from shared.kernel.clock import utc_now
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
@@ -95,6 +96,25 @@ class SqlSendRepository:
             return replace(send, unread=(), needs_staff=True)
         return replace(send, unread=tuple(found[0]["answered"]))
 
+    async def fail_too_old(self, send: OutgoingMessage) -> None:
+        values = {"tenant": send.tenant_id, "conversation": send.conversation_id}
+        async with Transaction(self.database, send.tenant_id) as tx:
+            await lock_conversation(tx, send.id)
+            for row in await tx.connection.execute(sql.FAIL_TOO_OLD, values):
+                failed = replace(send, id=row.id, kind=row.kind)
+                tx.record(_event(failed, SendState.FAILED, row.ended_at))
+                await report_undelivered(tx, row.id, at=row.ended_at)
+            await tx.commit()
+
+    async def request_check(self, send: OutgoingMessage) -> bool:
+        async with Transaction(self.database, send.tenant_id) as tx:
+            notice = (await tx.connection.execute(sql.NOTICE_STATE, _key(send))).one_or_none()
+            if notice is None or not (notice.has_waited or notice.has_changed):
+                return False
+            await tx.enqueue(notice_check_task(send.conversation_id))
+            await tx.commit()
+        return True
+
     async def take_slot(self, send: OutgoingMessage, gap: timedelta) -> timedelta:
         statement = _BUSY_FOR if send.yields_to_replies else _TAKE_SLOT
         values = {"send": send.id, "channel": send.channel_id, "gap": gap}
@@ -110,8 +130,8 @@ class SqlSendRepository:
         async with Transaction(self.database, send.tenant_id) as tx:
             values = _key(send) | {"conversation": send.conversation_id}
             [(outcome, number, address)] = await _CLAIM.fetch(tx.connection, values)
-            if outcome == ClaimOutcome.CLAIMED and address != send.chat:
-                # The number changed since the message was loaded: roll back and load it again.
+            if outcome == ClaimOutcome.CLAIMED and await _is_stale(tx, send, address):
+                # Roll back, and load it again.
                 return ClaimResult(ClaimOutcome.BLOCKED, None)
             result = ClaimResult(outcome, number)
             if result.outcome == ClaimOutcome.CLAIMED:
@@ -271,6 +291,16 @@ class SqlSendRepository:
         return True
 
 
+async def _is_stale(tx: Transaction, send: OutgoingMessage, address: str) -> bool:
+    """Check whether the customer's number, or a notice's order, has changed during the typing."""
+    if address != send.chat:
+        return True
+    if not send.is_order_notice:
+        return False
+    notice = (await tx.connection.execute(sql.NOTICE_STATE, _key(send))).one()
+    return bool(notice.has_changed)
+
+
 async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
     """Fail a message whose queue task is dead-lettered.
 
@@ -353,4 +383,6 @@ def _outgoing(row: Mapping[Any, Any]) -> OutgoingMessage:
         follows_unconfirmed=row["follows_unconfirmed"],
         quotes_own=row["quotes_own"],
         has_mode=row["has_mode"],
+        is_order_notice=row["notice"] is not None,
+        awaits_history=row["awaits_history"],
     )

@@ -1,3 +1,5 @@
+import json
+
 from tests.integration.ai_platform.audit.plants.inbox_and_queue import LONG_AGO
 from tests.integration.ai_platform.audit.plants.planting import plant
 from tests.support.audit.story import Story
@@ -49,6 +51,39 @@ async def an_option_costs_more_than_its_line(story: Story) -> set[str]:
         """UPDATE order_lines SET options = '[{"surcharge": {"amount": 999000000}}]'"""
     )
     return {f"order:{story.order}"}
+
+
+@plant("order-option-miscounted")
+async def a_double_topping_was_charged_once(story: Story) -> set[str]:
+    topping = {"group": "Topping", "choice": "Boba", "surcharge": {"amount": 2, "currency": "IDR"}}
+    product = await story.db.fetchval("SELECT product_id::text FROM order_lines")
+    terms = {"sheets": [{"regular": {}, "surcharges": {product: [topping]}}]}
+    await story.db.execute("UPDATE orders SET terms = $1", json.dumps(terms))
+    await story.db.execute(
+        "UPDATE order_lines SET options = $1", json.dumps([topping | {"count": 2}])
+    )
+    return {f"order:{story.order}"}
+
+
+@plant("order-unit-wrong")
+async def a_variant_that_was_ordered_got_other_steps(story: Story) -> set[str]:
+    await story.db.execute("UPDATE variants SET unit = 'kg', steps_per_unit = 20")
+    return {f"order:{story.order}", f"variant:{story.variant}"}
+
+
+@plant("stock-pack-wrong")
+async def a_pack_holds_a_variant_that_is_gone(story: Story) -> set[str]:
+    await story.db.execute("UPDATE variants SET pack_sku = 'GONE', pack_count = 40")
+    return {f"variant:{story.variant}"}
+
+
+@plant("stock-held-wrong")
+async def a_carton_holds_only_one_piece(story: Story) -> set[str]:
+    order = await story.held_order()
+    await story.db.execute(
+        "UPDATE order_lines SET pack_sku = sku, pack_count = 40 WHERE order_id = $1", order
+    )
+    return {f"order:{order}", f"variant:{story.variant}"}
 
 
 @plant("order-graph-unguarded")

@@ -11,6 +11,7 @@ from commerce_agent.application.services.orders.order_service import OrderServic
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
+from shared.channels.notices import notice_check_task
 from shared.persistence.migrations import versions
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.consent import consent
@@ -116,6 +117,95 @@ async def test_the_order_is_announced_when_its_queued_reply_is_dropped(chat):
         assert await chat_env.claim_send(row["id"]) == "cancelled"
 
     assert len(await announcements(chat_env)) == 1
+
+
+async def test_the_order_is_announced_when_its_reply_fails_as_too_old(chat):
+    chat_env = chat.chat_env
+    await chat.recap()
+    await chat_env.hears("ya")
+    await chat_env.drain()
+    await chat_env.db.execute(
+        "UPDATE sends SET created_at = created_at - interval '2 hours' WHERE state = 'pending'"
+    )
+    for row in await chat_env.db.fetch("SELECT id FROM sends WHERE state = 'pending' ORDER BY seq"):
+        assert await chat_env.claim_send(row["id"]) == "failed"
+
+    await chat_env.db.jump(4)
+    await chat_env.drain()
+
+    assert await chat_env.count("sends", "notice ->> 'subject' = 'confirmation'") == 1
+
+
+async def test_a_late_announcement_renews_a_closed_link(chat):
+    chat_env = chat.chat_env
+    await chat.recap()
+    await chat_env.hears("ya")
+    await chat_env.drain()
+    await chat_env.db.execute(
+        "UPDATE sends SET state = 'failed', error_code = 'too_old' WHERE state = 'pending'"
+    )
+    await chat_env.db.execute("UPDATE payments SET closes_at = now(), status = 'expired'")
+
+    await chat.wait(seconds=4)
+    await chat_env.drain()
+
+    assert await chat_env.count("sends", "notice ->> 'subject' = 'payment_link'") == 1
+
+
+async def hold_up_confirmation(chat, *own_words):
+    """Place an order whose reply stays in the queue."""
+    await chat.recap()
+    if own_words:
+        chat.model.verdicts('{"consent": "yes"}')
+        chat.model.script(consent(YES), says(*own_words))
+    await chat.chat_env.hears(YES if own_words else "ya")
+    await chat.chat_env.drain()
+    await chat.wait(minutes=2)
+    await chat.chat_env.drain()
+
+
+async def checked_sends(chat_env):
+    """Ask for the check as the messenger does, and return what may leave."""
+    task = notice_check_task(await chat_env.conversation_id())
+    async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
+        await uow.tx.enqueue(task)
+        await uow.commit()
+    await chat_env.drain()
+    return await chat_env.db.fetch("SELECT * FROM sends WHERE state = 'pending' ORDER BY seq")
+
+
+async def test_a_delayed_reply_that_is_still_true_leaves_as_it_is(chat):
+    await hold_up_confirmation(chat, "Kami bungkus rapi ya.")
+
+    [send] = await checked_sends(chat.chat_env)
+
+    assert send["kind"] == "ai"
+    assert send["checked_at"]
+
+
+@pytest.mark.parametrize("own_words", [(), ("Kami bungkus rapi ya.",)])
+async def test_a_delayed_reply_does_not_confirm_a_cancelled_order(chat, gateways, own_words):
+    chat_env = chat.chat_env
+    await hold_up_confirmation(chat, *own_words)
+    placed = await order(chat_env)
+    await orders(chat_env, gateways).cancel(chat_env.tenant, placed["id"], actor="Ani")
+
+    texts = [send["body"] for send in await checked_sends(chat_env)]
+
+    assert not any("sudah kami catat" in text for text in texts)
+    assert set(own_words) <= set(texts)
+
+
+async def test_staff_are_told_when_a_delayed_reply_loses_the_models_words(chat):
+    chat_env = chat.chat_env
+    await hold_up_confirmation(chat, "Kami bungkus rapi ya.")
+    await chat_env.db.execute("UPDATE sends SET created_at = created_at - interval '2 hours'")
+
+    [send] = await checked_sends(chat_env)
+
+    assert "sudah kami catat" in send["body"]
+    assert "bungkus" not in send["body"]
+    assert (await chat_env.conversation())["attention"] == ["not_delivered"]
 
 
 def orders(chat_env, gateways):

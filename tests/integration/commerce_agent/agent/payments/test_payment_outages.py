@@ -162,6 +162,18 @@ async def test_a_bank_that_keeps_hanging_is_replaced_by_a_link(recap_at):
         assert live_charges(fake) == 1
 
 
+async def test_the_promised_link_follows_an_outage_that_outlasts_the_deadline(recap_at):
+    fake = FakeMidtrans()
+    fake.outage = Status(503)
+    async with recap_at(fake, "link", "bank_transfer") as chat_env:
+        assert "Begitu pulih" in await say(chat_env, "ya")
+        await wait(chat_env, 1, after=55)
+
+        fake.outage = None
+        assert fake.url in await wait(chat_env, 2, after=70)
+        assert live_charges(fake) == 1
+
+
 async def test_a_rejected_key_leads_to_another_method(recap_at):
     fake = FakeMidtrans()
     fake.outage = Status(401)
@@ -169,3 +181,18 @@ async def test_a_rejected_key_leads_to_another_method(recap_at):
         answer = await say(chat_env, "ya")
         assert ("Bisa juga transfer bank" in answer, "Begitu pulih" in answer) == (True, False)
         assert await chat_env.count("tickets") == 1
+
+
+async def test_the_reminder_brings_a_new_link_after_a_shortened_one(recap_at):
+    fake = FakeXenditPayments()
+    fake.longest_session = timedelta(minutes=40)
+    async with recap_at(fake, "link") as chat_env:
+        placed = await say(chat_env, "ya")
+        fake.longest_session = timedelta.max  # its clock does not move
+
+        assert await wait(chat_env, 1, after=35) == ""
+        reminded = await wait(chat_env, 2, after=45)
+
+        first, second = fake.sessions
+        assert (first in placed, first in reminded, second in reminded) == (True, False, True)
+        assert (live_charges(fake), fake.invoices) == (1, {})

@@ -1,13 +1,18 @@
 """Xendit rejects one request: the cause reaches staff, or the payment takes another way."""
 
+from datetime import datetime, timedelta
+
 import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
+from shared.health.checks import read_health
 from tests.support.commerce.payments.methods import started
 from tests.support.commerce.payments.wired_shop import wire
 from tests.support.fakes.fake_waha import Delay, Status
 from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
+
+GO_LIVE = "UPDATE payment_accounts SET is_production = true WHERE provider = 'xendit'"
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -52,11 +57,63 @@ async def test_a_code_that_cannot_be_cancelled_gets_a_ticket(shop):
     assert "It can still be paid" in await ticket(shop)
 
 
-async def test_a_session_that_would_last_too_long_becomes_an_invoice(shop):
-    shop.fake.fault("/sessions", Status(400, body={"error_code": "INVALID_EXPIRY_DATE"}))
-    order, payment = await shop.payment_env.started()
+async def fee_problems(env):
+    health = await read_health(env.database, None)
+    return [problem.kind for problem in health.of_all_shops() if problem.kind.is_about_xendit]
 
-    shop.fake.pay(payment.reference)
-    await shop.notify(payment.reference)
 
-    assert (shop.fake.sessions, await shop.payment_env.standing(order)) == ({}, ("paid", 8, 0))
+async def test_a_refused_expiry_gets_a_shorter_session_and_later_another(shop):
+    env = shop.payment_env
+    shop.fake.longest_session = timedelta(minutes=45)
+
+    order, payment = await env.started()
+
+    ends_at = datetime.fromisoformat(shop.fake.session(payment.reference)["expires_at"])
+    assert (await env.payment(payment)).closes_at.replace(microsecond=0) == ends_at
+
+    shop.fake.longest_session = timedelta.max  # its clock does not move
+    shop.fake.end_page(payment.reference)
+    await shop.wait(minutes=35)
+    second = await env.payments.start(env.tenant_id, order.id)
+    shop.fake.pay(second.reference)
+    await shop.notify(second.reference)
+
+    assert (len(shop.fake.sessions), shop.fake.invoices) == (2, {})
+    assert (await env.standing(order), await env.tickets()) == (("paid", 8, 0), [])
+
+
+async def test_staff_are_told_if_every_expiry_is_refused(shop):
+    shop.fake.longest_session = timedelta(0)
+
+    with pytest.raises(ProviderRefused):
+        await shop.payment_env.started()
+
+    assert "expires_at" in await ticket(shop)
+    assert shop.fake.invoices == {}
+
+
+async def test_an_account_without_the_fallback_never_calls_the_legacy_api(shop):
+    await shop.payment_env.db.execute("UPDATE payment_accounts SET has_invoice_fallback = false")
+    shop.fake.fault("/sessions", Status(404, body={"error_code": "NOT_FOUND"}))
+    of_her_website = b'{"id": "65f0a1", "external_id": "web-1", "status": "PAID"}'
+
+    with pytest.raises(ProviderRefused):
+        await shop.payment_env.started()
+    assert "switch on payment sessions" in await ticket(shop)
+    await shop.receive(({"x-callback-token": shop.fake.token}, of_her_website))
+    await shop.wait(minutes=10)
+
+    assert [call.path for call in shop.fake.calls if "invoices" in call.path] == []
+
+
+async def test_a_fallback_to_an_invoice_is_reported_for_a_month(shop):
+    env = shop.payment_env
+    await env.db.execute(GO_LIVE)
+    assert await fee_problems(env) == []
+    shop.fake.fault("/sessions", Status(404, body={"error_code": "NOT_FOUND"}))
+
+    await env.started()
+
+    assert (len(shop.fake.invoices), await fee_problems(env)) == (1, ["xendit_fallback"])
+    await env.later(days=32)
+    assert await fee_problems(env) == []

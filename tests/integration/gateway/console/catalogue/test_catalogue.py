@@ -117,6 +117,25 @@ async def test_an_import_is_mapped_previewed_and_applied_once(http, gateway_db, 
     assert await variants(gateway_db, shop) == []
 
 
+async def test_a_preview_says_what_can_be_ordered_and_asks_once_about_stock(http, owner):
+    file = "Barcode,Uraian,Tarif,Stok\n2001234567893,Soto,9000,0\n2001234567909,Teh,4000,\n"
+    address = await upload(http, "products", file, owner)
+    page = await finished(http, address, owner)
+    for text in ("Tarif → Price", "not used: Barcode", "1 of 2 products", "Sold out: 1"):
+        assert text in page
+    assert "Do you count stock?" in page
+
+    await http.post(f"{address}/stock", data={"counts_stock": "false"}, headers=owner)
+    assert "2 of 2 products" in await finished(http, address, owner)
+    await http.post(f"{address}/apply", headers=owner)
+    assert "2 of 2 products" in await finished(http, address, owner)
+
+    later = await upload(http, "products", "Nama,Harga,Stok\nMi,8000,0\n", owner)
+    page = await finished(http, later, owner)
+    assert "1 of 1 product" in page
+    assert "Do you count stock?" not in page
+
+
 async def test_an_imported_customer_is_found_blocked_and_erased(http, gateway_db, shop, owner):
     example = (await http.get("/console/customers/import/example", headers=owner)).text
     address = await upload(http, "customers", example, owner)

@@ -15,7 +15,7 @@ MG,Mi Goreng,DUS,118000,,6
 MG,Mi Goreng,PCS,3500,,240
 BK 014,Buku Tulis,PCS,4500,4000,80
 SB-02,Sabun,PCS,3862.5,,50
-TD,Termometer,PCS,0,,40
+TD,Termometer,PCS,0,,-4
 """
 
 
@@ -34,7 +34,7 @@ async def test_an_owner_accepts_repairs_and_imports_every_row(gateway_db, shop, 
         await page.locator("input[type=file]").set_input_files(file)
         await button("Check the file").click()
         await expect(button("Import 2 rows")).to_be_visible()
-        for remedy in ("Use Satuan as the variant", "Round 1 price", "Repair 1 code"):
+        for remedy in ("Round 1 price", "Repair 1 code"):
             await expect(button(remedy)).to_be_in_viewport()
         assert await page_problems(page) == []
 

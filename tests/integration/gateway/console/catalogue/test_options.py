@@ -2,10 +2,19 @@
 
 import json
 
+import pytest
+from playwright.async_api import expect
+
 from shared.kernel.ids import new_id
+from tests.support.browser import open_browser
+from tests.support.console import PHONE, page_problems
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.console import field_errors, text_of
+from tests.support.gateway.corrections import lines, rupiah
 from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.gateway.packing import packing_api as packing_api
+from tests.support.gateway.refunds import store as store
+from tests.support.gateway.served import served
 
 BOBA = {"group": "Topping", "choice": "Boba"}
 
@@ -155,3 +164,107 @@ async def test_an_expired_order_that_was_replaced_leads_to_its_replacement(
     text = await text_of(http, page, owner)
     assert f'{new["id"]}">Replaced by order {new["number"]}' in text
     assert "Nothing is due" in await text_of(http, f"{page}/record-payment", owner)
+
+
+async def test_over_rest_a_repeat_counts_once_and_a_count_charges_more(orders_api):
+    item = await offer(orders_api, multiple=True)
+    url = f"/orders/{(await orders_api.basket(1))['id']}"
+    triple = item | {"options": [BOBA | {"count": 3}]}
+    await orders_api.must("POST", f"{url}/items", item | {"options": [BOBA, BOBA]})
+    await orders_api.must("POST", f"{url}/items", triple)
+
+    shown = (await orders_api.must("POST", f"{url}/show"))["order"]["lines"]
+    assert [line["unit_price"]["amount"] for line in shown] == [65_000, 70_000, 80_000]
+    assert [option["count"] for line in shown for option in line["options"]] == [1, 3]
+
+    await offer(orders_api)
+    assert is_problem(await orders_api.ask("POST", f"{url}/items", triple), 422, "too_many_options")
+
+
+async def test_the_editor_saves_an_exact_number_only_for_several_choices(http, orders_api, owner):
+    path = f"/products/{orders_api.product['id']}"
+    url = f"/console{path}/options?group=Lauk"
+    form = {"name": "Lauk", "choice-0": "Ayam", "active-0": "true", "exactly": "2"}
+    several = form | {"multiple": "true"}
+
+    for bad in ("dua", "1", "100"):
+        refused = await http.post(url, data=several | {"exactly": bad}, headers=owner)
+        assert "exactly" in field_errors(refused)
+    for fields, saved in ((form, (None, False)), (several, (2, True))):
+        await http.post(url, data=fields, headers=owner)
+        [group] = (await orders_api.must("GET", path))["option_groups"]
+        assert (group["exactly"], group["required"]) == saved
+    assert "Choose exactly 2" in await text_of(http, f"/console{path}", owner)
+
+
+async def test_staff_count_a_ticked_option(http, orders_api, agent):
+    item = await offer(orders_api, exactly=2)
+    form = {
+        "order_id": str(new_id()),
+        "customer": orders_api.customer,
+        "product": item["product_id"],
+        "variant": item["variant_id"],
+        "quantity": "1",
+        "option": json.dumps([0, "Topping", "Boba"]),
+        "method": "pick_up",
+    }
+    preview = await http.post("/console/orders/new/preview", data=form, headers=agent)
+    assert "exactly 2 for Topping, not 1" in preview.text
+    assert preview.text.count('name="option_count"') == 1
+
+    form["option_count"] = [json.dumps([0, "Topping", name, 2]) for name in ("Boba", "Cincau")]
+    await http.post("/console/orders/new", data=form, headers=agent)
+
+    path = f"/orders/{form['order_id']}"
+    assert (await orders_api.must("GET", path))["subtotal"]["amount"] == 75_000
+    assert "Topping: Boba ×2" in await text_of(http, f"/console{path}/packing-slip", agent)
+
+
+async def test_a_correction_and_an_exchange_keep_a_count_and_its_price(store):
+    order = await store.placed()
+    [line] = order["lines"]
+
+    async def set_surcharge(amount):
+        choices = [{"name": "Mawar", "surcharge": rupiah(amount)}]
+        groups = [{"name": "Bros", "multiple": True, "choices": choices}]
+        await store.must("PATCH", f"/products/{line['product_id']}", {"option_groups": groups})
+
+    for surcharge, count, price in ((5_000, 2, 110_000), (9_000, 3, 115_000)):
+        await set_surcharge(surcharge)
+        options = [{"group": "Bros", "choice": "Mawar", "count": count}]
+        await store.correct(order, {"line_id": order["lines"][0]["id"], "options": options})
+        order = await store.order(order)
+        assert lines(order) == [(line["sku"], 1, price)]
+
+    await store.record(order, order["total"]["amount"])
+    await store.must("POST", f"/orders/{order['id']}/ship", {})
+    exchange = await store.step(await store.came_back(order, "GAMIS-L"), "replace")
+
+    replacement = await store.order({"id": exchange["replacement_id"]})
+    assert lines(replacement) == [("GAMIS-L", 1, 115_000)]
+    assert replacement["lines"][0]["options"] == order["lines"][0]["options"]
+
+
+@pytest.mark.browser
+async def test_an_owner_asks_for_exactly_two_and_sells_a_double(gateway_db, orders_api, owner):
+    item = await offer(orders_api)
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(viewport=PHONE, locale="id")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+
+        await page.goto(f"{url}/console/products/{item['product_id']}")
+        await page.get_by_role("button", name="Ubah Topping").click()
+        await page.get_by_label("Boleh pilih lebih dari satu").check()
+        await page.get_by_text("Tentukan jumlah pilihan").click()
+        await page.get_by_label("Jumlah yang harus dipilih").fill("2")
+        await page.locator("#modal").get_by_role("button", name="Simpan").click()
+        await expect(page.locator("#options")).to_contain_text("Pilih tepat 2")
+
+        await page.goto(f"{url}/console/orders/new?customer={orders_api.customer}")
+        await page.locator("main").get_by_role("button", name="Kopi Arabika").first.click()
+        await page.get_by_role("checkbox", name="Boba").check()
+        await page.get_by_label("Jumlah Boba").select_option(label="×2")
+        await expect(page.locator("#order-form")).to_contain_text("Rp75.000")
+        assert await page_problems(page) == []

@@ -4,7 +4,7 @@ import re
 
 from shared.kernel.ids import new_id
 from tests.support.gateway.app import a_key, is_problem
-from tests.support.gateway.console import field_errors, text_of
+from tests.support.gateway.console import agree, field_errors, is_question, text_of
 from tests.support.gateway.full_shop import a_full_shop
 from tests.support.gateway.orders import orders_api as orders_api
 
@@ -24,19 +24,6 @@ async def a_dress(http, api, owner, **fields):
     added = await http.post(NEW, data=DRESS | fields, headers=owner)
     assert added.status_code == 204, added.text
     return (await api.must("GET", "/products?search=gamis"))["data"][0]
-
-
-async def agree(http, url, form, headers):
-    """Send a form that raises a question, and agree. Return the question and the response."""
-    question = is_question(await http.post(url, data=form, headers=headers))
-    saved = await http.post(url, data=form | {"agreed": question}, headers=headers)
-    assert saved.is_success, saved.text
-    return question, saved
-
-
-def is_question(response):
-    assert response.json()["code"] == "question", response.text
-    return response.json()["detail"]
 
 
 async def column(api, product, field):

@@ -9,43 +9,13 @@ from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.ids import WALK_IN
 from shared.kernel.ids import new_id
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
+from tests.support.console import page_problems
+from tests.support.counter import NEW, a_form, phone_of, placed, receipts, stock, tap
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.console import INDONESIAN, console_member, field_errors, text_of
 from tests.support.gateway.orders import SELLING
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.payments import ACCOUNT
-from tests.support.gateway.served import served
-
-NEW = "/console/orders/new"
-
-
-def a_form(orders_api, **fields):
-    """Return an order form with one bag of coffee, which costs Rp66.000 with the service fee."""
-    return {
-        "order_id": str(new_id()),
-        "product": orders_api.product["id"],
-        "variant": orders_api.product["variants"][0]["id"],
-        "quantity": "1",
-    } | fields
-
-
-async def placed(orders_api, headers, **fields):
-    form = a_form(orders_api, **fields)
-    response = await orders_api.http.post(NEW, data=form, headers=headers)
-    assert response.status_code == 204, response.text
-    return await orders_api.must("GET", f"/orders/{form['order_id']}")
-
-
-async def stock(orders_api):
-    product = await orders_api.must("GET", f"/products/{orders_api.product['id']}")
-    return product["variants"][0]["stock"], product["variants"][0]["reserved"]
-
-
-async def receipts(gateway_db, shop):
-    query = "SELECT method, paid_into, amount FROM payments WHERE tenant_id = $1 ORDER BY id"
-    return [tuple(row) for row in await gateway_db.fetch(query, shop.id)]
 
 
 @pytest.mark.quick
@@ -393,31 +363,18 @@ async def test_a_cashier_sells_in_four_taps_from_home(gateway_db, shop, orders_a
     for number in range(9):
         variants = [{"sku": f"B-{number}", "price": price, "stock": 5 if number else 0}]
         await orders_api.must("POST", "/products", {"name": f"Bolu {number}", "variants": variants})
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en", has_touch=True)
-        cookie = {"name": "session", "value": cashier["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
+    async with phone_of(gateway_db, cashier, "en") as page:
         main = page.locator("main")
-        done = main.get_by_role("button", name="Complete the sale")
+        tile = main.get_by_role("button", name="Add Bolu 4")
 
-        await page.goto(f"{url}/console/home")
-        taps = [
-            main.get_by_role("link", name="New sale"),
-            main.get_by_role("button", name="Add Bolu 4"),
-            main.get_by_label("QRIS"),
-            done,
-        ]
-        for target in taps:
-            await expect(target).to_be_in_viewport(ratio=1)  # no scrolling between the taps
-            await target.click()
+        await tap(main.get_by_role("link", name="New sale"), tile)
+        place = await tile.bounding_box()
+        await tap(main.get_by_label("QRIS"), main.get_by_role("button", name="Complete the sale"))
 
         await expect(main.get_by_role("status")).to_contain_text("Sold for Rp21.000")
         assert await receipts(gateway_db, shop) == [("qris", "", 21_000)]
-        await expect(main.locator(".pick").first).to_contain_text("Bolu 4")
-        await expect(main.get_by_role("button", name="Add Bolu 0")).not_to_be_in_viewport()
-        stock_line = main.locator(".pick").first.get_by_text("4 in stock", exact=True)
-        await expect(stock_line).to_be_visible()
+        assert await tile.bounding_box() == place
+        await expect(tile.get_by_text("4 in stock", exact=True)).to_be_visible()
         assert await page_problems(page) == []
 
         await main.get_by_role("button", name="Add Kopi Arabika").click()

@@ -272,6 +272,19 @@ async def test_staff_put_unmatched_proofs_on_an_order(http, orders_api, shop, uo
     assert form.count("by the AI, not checked") == 2
 
 
+@pytest.mark.parametrize("above_price", [0, 1_000])
+async def test_a_proof_of_a_near_amount_pays(http, orders_api, shop, uow, owner, above_price):
+    order = await place(orders_api, "bank_transfer", unique_amount=True)
+    await send_proof(uow, shop.id, UUID(orders_api.customer))
+    came = order["total"]["amount"] - order["charges"][-1]["amount"]["amount"] + above_price
+    url = f"/orders/{order['id']}"
+
+    await http.post(f"/console{url}/approve-proof", data={"amount": came}, headers=owner)
+
+    paid = await orders_api.must("GET", url)
+    assert (paid["status"], paid["amount_paid"]["amount"]) == ("paid", came)
+
+
 async def test_a_proof_names_the_account_that_it_came_into(http, orders_api, shop, uow, owner):
     order = await place(orders_api, "bank_transfer")
     accounts = [ACCOUNT, ACCOUNT | {"bank": "Mandiri", "number": "987654"}]

@@ -136,7 +136,7 @@ async def test_a_remittance_pays_parcels_and_is_corrected_and_reversed(
     no_account = await http.post(shared, data=form | {"amount": "150.000"}, headers=owner)
     assert "paid_into" in field_errors(no_account)
 
-    await record(shared, "150.000", "fee", paid_into="Mandiri", paid_at="2024-05-02", **form)
+    await record(shared, "150.000", fee="6.000", paid_into="Mandiri", paid_at="2024-05-02", **form)
 
     assert [await balance(orders_api, each) for each in orders] == [("shipped", 75_000, 0)] * 2
     page = await text_of(http, url, owner)

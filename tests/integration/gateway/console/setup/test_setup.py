@@ -9,6 +9,7 @@ from types import SimpleNamespace
 import pytest
 import pytest_asyncio
 
+from gateway.application.ports.setup import SetupProgress
 from gateway.application.services.setup.opening import SetupLinks
 from gateway.application.services.setup.public_address import AddressState, PublicAddressCheck
 from gateway.infrastructure.persistence.setup import SqlSetup
@@ -18,8 +19,9 @@ from shared.persistence.database import open_database
 from shared.security.crypto import read_secret_key
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_waha import FakeWaha
-from tests.support.gateway.app import PEPPER, a_shop, running, settings_for
+from tests.support.gateway.app import PEPPER, a_key, a_shop, running, settings_for
 from tests.support.gateway.console import BROWSER, console_member, field_errors
+from tests.support.gateway.team import push_keys
 from tests.support.rows import a_conversation, an_inbound
 from tests.support.waiting import until
 
@@ -241,11 +243,24 @@ async def test_shipping_is_done_only_after_a_choice(rina):
     assert await is_chosen()
 
 
+async def test_alerts_by_whatsapp_alone_leave_the_step_open(http, gateway_db):
+    shop = await a_shop(gateway_db)
+    _, owner = await console_member(gateway_db, shop)
+    owner["cookie"] = f"__Host-{owner['cookie']}"
+    form = {"phone": "0812 9999 0000", "kinds": "disconnected"}
+    assert (await http.post("/console/settings/alerts", data=form, headers=owner)).is_success
+
+    key = await a_key(gateway_db, shop)
+    progress = await http.get(f"/v1/crm/tenants/{shop.slug}/setup", headers=key)
+    assert progress.json()["alerts"]
+    assert not SetupProgress(**progress.json()).steps["alerts"]
+
+
 @pytest.mark.parametrize(
     ("step", "path", "form"),
     [
         ("knowledge", "knowledge", {"title": "Bisa tukar?", "text": "Bisa."}),
-        ("alerts", "settings/alerts", {"phone": "0812 9999 0000"}),
+        ("alerts", "settings/alerts/devices", {"endpoint": "https://push.example/1"} | push_keys()),
         ("catalogue", "products/new/upload", {"name": "Hijab", "price": "50rb", "stock": "3"}),
     ],
 )

@@ -133,6 +133,22 @@ CASES = {
             file(OTHER, line(30, 10)),
         ],
     ),
+    "equal PEND lines whose balances chain": (2, [file(line(None, 10)), file(line(None, 150_010))]),
+    "equal PEND lines with another between": (
+        3,
+        [file(line(None, 10)), file(line(None, 15, amount=5), line(None, 150_015))],
+    ),
+    "PEND lines change places": (
+        2,
+        [
+            file(line(None, 150_010), line(None, 10, amount=-150_000)),
+            file(line(None, -149_990, amount=-150_000), line(None, 10)),
+        ],
+    ),
+    "two files order a past day differently": (
+        2,
+        [file(line(24, 10), OTHER), file(line(24, 20), OTHER)],
+    ),
     "PEND gets another id": (1, [feed(line(None, 10, id="x")), feed(line(28, 10, id="y"))]),
     "a weekend's transfer is posted on Monday": (
         1,

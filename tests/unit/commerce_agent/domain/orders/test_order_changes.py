@@ -1,14 +1,17 @@
 """Changing an order: the allowed states, inherited details and the receipt."""
 
 from dataclasses import replace
+from datetime import datetime
 
 import pytest
 
 from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.payments import receipt_of
 from commerce_agent.domain.services.orders.changes import is_change_void, start_change
 from commerce_agent.domain.services.pricing import Charge, ChargeKind, sum_of
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.pricing import (
     Adjustments,
     Discount,
@@ -79,3 +82,32 @@ def test_a_long_receipt_counts_its_items_and_keeps_its_total():
 
     assert receipt.splitlines()[1] == "100 barang"
     assert "Total: Rp2.513.000" in receipt
+
+
+@pytest.mark.parametrize(
+    ("stored", "printed"),
+    [
+        ("12:00+07:00", "02/05/2024"),
+        ("12:00+08:00", "02/05/2024"),
+        ("19:41+07:00", "02/05/2024 20.41"),
+    ],
+)
+def test_a_receipt_has_a_time_only_if_it_is_known(stored, printed):
+    order = confirmed()
+    payment = Payment.record(
+        tenant_id=order.tenant_id,
+        order_id=order.id,
+        is_production=True,
+        reference="R",
+        amount=order.total,
+        received=order.total,
+        method=ManualMethod.BANK_TRANSFER,
+        actor="Dewi",
+        note="",
+        paid_at=datetime.fromisoformat(f"2024-05-02T{stored}"),
+        at=AT,
+    )
+    payment.receive(order.total, paid_id="R-1", applied=True, method=payment.method, at=AT)
+    order.pay(at=AT)
+
+    assert receipt_of(order, [payment], "id", timezone="Asia/Makassar").endswith(printed)

@@ -1,18 +1,25 @@
 """Options and notes on order lines."""
 
 from dataclasses import replace
+from uuid import uuid5
 
 import pytest
 
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.order import BadQuantity
 from commerce_agent.domain.entities.orders.errors import LineAmbiguous
+from commerce_agent.domain.entities.orders.line import canonical_line, new_line
+from commerce_agent.domain.services.catalogue.line_prices import NO_LOWER_PRICES
 from commerce_agent.domain.services.catalogue.option_choice import (
     OptionRequest,
     OptionRequired,
     TooManyOptions,
     UnknownOption,
     choose_options,
+    count_repeats,
+    least_surcharge,
 )
+from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, price_lines
 from commerce_agent.domain.services.customer_texts.orders import basket_text
 from commerce_agent.domain.value_objects.catalogue.options import (
     BadOptionGroup,
@@ -20,6 +27,7 @@ from commerce_agent.domain.value_objects.catalogue.options import (
     OptionNameRepeated,
     options_text,
 )
+from commerce_agent.domain.value_objects.catalogue.units import PriceNotInSteps, Unit
 from shared.kernel.money import CurrencyMismatch, Money
 from tests.support.commerce.entities import (
     AT,
@@ -88,6 +96,7 @@ def test_a_group_enforces_required_single_and_available_choices():
     [
         ([SUGAR, replace(ICE, name="gula")], OptionNameRepeated),
         ([group("Gula", {"Less": 0, "less ": 0})], OptionNameRepeated),
+        ([replace(TOPPING, exactly=1)], BadOptionGroup),
         ([group("Gula", {})], BadOptionGroup),
         ([group("Gula", {"Less": -1})], BadOptionGroup),
         (
@@ -166,3 +175,90 @@ def test_repricing_adds_the_current_surcharges():
 
     assert (change.line.unit_price.amount, change.price.amount) == (30_000, 31_000)
     assert [each.unit_price.amount for each in order.lines] == [25_000, 31_000]
+
+
+def with_boba(product, count):
+    options = [OptionRequest("Boba", count=count)]
+    return new_line(product, product.variants[0].id, 1, options=options)
+
+
+def test_a_count_is_charged_and_makes_another_line():
+    product = a_drink()
+    single = with_boba(product, 1)
+    double = with_boba(product, 2)
+
+    assert (double.unit_price.amount, double.details) == (35_000, "Topping: Boba ×2")
+    assert double.id != single.id == uuid5(single.variant_id, '[[["topping", "boba"]], ""]')
+    assert canonical_line(double)[4] != canonical_line(single)[4] == [["Topping", "Boba"]]
+
+
+def test_a_repeat_counts_once_unless_repeats_are_counted():
+    requests = [OptionRequest("boba"), OptionRequest("extra boba")]
+
+    assert least_surcharge(GROUPS, requests) == 5_000
+    assert least_surcharge(GROUPS, count_repeats(GROUPS, requests)) == 10_000
+
+
+@pytest.mark.parametrize(
+    ("words", "count", "cause"),
+    [("less sugar", 2, "only one for Gula"), ("boba", 0, "1 to 99"), ("boba", 100, "1 to 99")],
+)
+def test_a_count_that_does_not_fit_is_refused(words, count, cause):
+    with pytest.raises(TooManyOptions, match=cause):
+        choose_options(GROUPS, [OptionRequest(words, count=count)])
+
+
+def test_a_group_can_ask_for_exactly_two():
+    groups = [replace(TOPPING, exactly=2)]
+    double = OptionRequest("Boba", count=2)
+    cincau = OptionRequest("Cincau")
+
+    assert options_text(choose_options(groups, [double])) == "Topping: Boba ×2"
+    assert least_surcharge(groups) == 6_000
+    assert least_surcharge(groups, [OptionRequest("Boba")]) == 8_000
+    with pytest.raises(OptionRequired, match="exactly 2 for Topping, not 1"):
+        choose_options(groups, [cincau])
+    with pytest.raises(TooManyOptions, match="not 3"):
+        choose_options(groups, [double, cincau])
+
+
+def test_a_price_sheet_charges_each_count():
+    product = a_drink()
+    lines = (with_boba(product, 3), with_boba(product, 1))
+    sheet = PriceSheet.of([product], NO_LOWER_PRICES)
+    from_a_line = replace(sheet, surcharges={product.id: lines[0].listed_options})
+
+    assert price_lines(lines, [sheet]) == price_lines(lines, [from_a_line]) == lines
+
+
+BY_LITRE = VariantDraft(sku="LITRE", price=Money(3_000, "IDR"), unit=Unit("l", 20))
+
+
+def test_a_fraction_pays_its_share_of_a_surcharge():
+    product = a_drink()
+    variant = product.add_variant(BY_LITRE, at=AT)
+    double = [OptionRequest("Boba", count=2)]
+    quarter = new_line(product, variant.id, 5, options=double)
+    lines = (quarter, with_boba(product, 1))
+    sheet = PriceSheet.of([product], NO_LOWER_PRICES)
+    from_a_line = replace(sheet, surcharges={product.id: quarter.listed_options})
+
+    assert quarter.amount.amount == (60_000 + 10_000) / 4
+    assert least_surcharge(GROUPS, double, steps=20) == 500
+    assert price_lines(lines, [sheet]) == price_lines(lines, [from_a_line]) == lines
+
+
+def test_a_surcharge_must_be_whole_for_a_step_of_each_variant_on_sale():
+    product = a_drink()
+    variant = product.add_variant(BY_LITRE, at=AT)
+    odd = [group("Topping", {"Boba": 1_250})]
+
+    with pytest.raises(PriceNotInSteps, match=r"Boba is for 1 l.*1.240 or .*1.260"):
+        product.set_option_groups(odd, at=AT)
+
+    product.change_variant(variant.id, active=False, at=AT)
+    product.set_option_groups(odd, at=AT)
+    with pytest.raises(PriceNotInSteps):
+        product.change_variant(variant.id, active=True, at=AT)
+    with pytest.raises(PriceNotInSteps):
+        product.add_variant(replace(BY_LITRE, sku="OTHER"), at=AT)

@@ -12,6 +12,7 @@ from commerce_agent.domain.services.payments.courier_payouts import (
     CourierPosition,
     find_parcels,
     plan_payout,
+    require_whole_parcels,
 )
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
@@ -89,3 +90,25 @@ def test_a_name_that_fits_none_or_several_is_refused(name):
     parcels = [parcel("KB-0001", 1, "JNE 012345678"), parcel("KB-0002", 1, "TIKI 012345678")]
     with pytest.raises(BadPayout):
         find_parcels(parcels, [name])
+
+
+def holding(count, ahead):
+    parcels = [parcel(str(number), 112_000) for number in range(count)]
+    return CourierPosition(parcels, count * 112_000 - ahead)
+
+
+@pytest.mark.parametrize(
+    ("held", "ahead", "paid", "fee", "settled"),
+    [
+        (3, 0, 325_920, 10_080, 3),
+        (5, 0, 438_000, 10_000, 4),
+        (45, 0, 4_345_600, 134_400, 40),
+        (2, 41_000, 108_640, 3_360, 1),
+        (2, 41_000, 180_000, 3_000, 2),
+    ],
+)
+def test_a_shortfall_names_its_likeliest_fee(held, ahead, paid, fee, settled):
+    with pytest.raises(PayoutTooLow) as refusal:
+        require_whole_parcels(holding(held, ahead), [], Money(paid, "IDR"))
+
+    assert refusal.value.data == {"missing": fee, "parcels": settled}

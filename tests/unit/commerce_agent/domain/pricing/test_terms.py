@@ -16,7 +16,9 @@ from commerce_agent.domain.services.orders.corrections import merged_lines
 from commerce_agent.domain.services.orders.price_terms import has_terms, rebuilt_terms
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
 from commerce_agent.domain.services.pricing import PriceTerms, ShippingRule, price_on
+from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.payment_settings import CodRule, PaymentSettings
@@ -34,7 +36,12 @@ from shared.kernel.money import Money
 
 AT = datetime(2026, 3, 1, tzinfo=UTC)
 HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5, Bandung")
-PRODUCT_OF = {new_id(): product for product in (new_id(), new_id()) for _ in range(2)}
+SHIRT = new_id()
+RICE = new_id()
+UNITS = (NO_UNIT, NO_UNIT, Unit("kg", 4), Unit("kg", 2), Unit("karung"))
+UNIT_OF = {new_id(): unit for unit in UNITS}
+PRODUCT_OF = {variant: RICE if unit.name else SHIRT for variant, unit in UNIT_OF.items()}
+BAG = ChosenOption(group="Bungkus", choice="Plastik", surcharge=Money(400, "IDR"))
 
 amounts = st.integers(1, 200).map(lambda hundreds: hundreds * 100 + 7)
 prices = amounts.map(lambda amount: Money(amount, "IDR"))
@@ -45,6 +52,7 @@ steps = st.tuples(st.builds(QuantityPrice, min_quantity=st.integers(2, 10), pric
 sheets = st.builds(
     PriceSheet,
     regular=st.fixed_dictionaries(dict.fromkeys(PRODUCT_OF, prices)),
+    surcharges=st.just({RICE: (BAG,)}),
     lower=st.builds(
         LowerPrices,
         st.dictionaries(variants, steps),
@@ -76,7 +84,17 @@ discounts = (
 def a_line(variant_id, quantity):
     """Return a line at a price of today, which no sheet has."""
     ids = {"variant_id": variant_id, "product_id": PRODUCT_OF[variant_id]}
-    return OrderLine(**ids, sku="K", name="Kaos", unit_price=Money(1, "IDR"), quantity=quantity)
+    unit = UNIT_OF[variant_id]
+    options = (BAG.for_line(2, unit.steps),) if unit.name else ()
+    return OrderLine(
+        **ids,
+        unit=unit,
+        options=options,
+        sku="K",
+        name="Kaos",
+        unit_price=Money(1, "IDR"),
+        quantity=quantity,
+    )
 
 
 def placed(basket, terms, rule, discount):

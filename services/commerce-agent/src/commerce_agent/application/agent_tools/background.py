@@ -123,8 +123,8 @@ def _order(context: AgentContext, order: Order, returns: Sequence[Return]) -> di
         data["paid_to_courier"] = True
     elif order.status is OrderStatus.CONFIRMED:
         data["unpaid"] = format_money(order.customer_due, context.language)
-        if order.expires_at is not None:
-            deadline = order.expires_at.astimezone(ZoneInfo(context.timezone))
+        if held_until := order.deadline_ahead(context.now):
+            deadline = held_until.astimezone(ZoneInfo(context.timezone))
             data["held_until"] = f"{deadline:%Y-%m-%d %H:%M}"
         if order.payment_question_at is not None:
             data["payment"] = _PAYMENT_QUESTION
@@ -149,8 +149,9 @@ def _items(context: AgentContext, order: Order) -> list[str]:
         _, codes = context.handles.show(line.product_id, [line.variant_id])
         is_repeated = order.units_of(line.variant_id) > line.quantity
         code = codes[line.variant_id] + (f", line {line_code(line)}" if is_repeated else "")
-        price = format_money(line.unit_price, context.language)
-        items.append(f"{line.quantity} x {line.label} ({code}) at {price}")
+        price = line.unit.format_price(line.unit_price, context.language)
+        quantity = line.unit.format(line.quantity, context.language)
+        items.append(f"{quantity} x {line.label} ({code}) at {price}")
     return [*items, "…"] if len(order.lines) > _MAX_LINES else items
 
 
@@ -170,7 +171,8 @@ def _return(context: AgentContext, found: Return) -> dict[str, Any]:
     data = {
         "state": _RETURN_STATES.get(found.status, found.status.value),
         "items": [
-            f"{each.quantity} x {each.name}" + (f" for {each.wanted.name}" if each.wanted else "")
+            f"{each.unit.format(each.quantity, context.language)} x {each.name}"
+            + (f" for {each.wanted.name}" if each.wanted else "")
             for each in found.lines[:_MAX_ITEMS]
         ],
         "photos": len(found.photo_ids),

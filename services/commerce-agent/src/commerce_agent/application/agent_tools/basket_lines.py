@@ -6,13 +6,20 @@ from typing import Any
 
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.free_text import validate_free_text
-from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
+from commerce_agent.application.agent_tools.products.quantities import full_name, to_steps
+from commerce_agent.application.queries.product_queries import (
+    ProductQueries,
+    ProductRow,
+    VariantRow,
+    for_sale,
+)
 from commerce_agent.domain.entities.order import LineNotFound, NotForSale, Order, OrderLine
 from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.entities.orders.errors import LineAmbiguous
-from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, count_repeats
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit, Units
 from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from shared.kernel.errors import Invalid
@@ -37,7 +44,7 @@ class WantedLine:
     """A line that the model asks for. Options are in the customer's words."""
 
     product: str
-    quantity: int
+    quantity: Units
     options: Sequence[str] = ()
     note: str = ""
 
@@ -47,7 +54,7 @@ class WantedChange:
     """The new values of a line, or a product to add. ``None`` keeps a value."""
 
     product: str
-    quantity: int | None
+    quantity: Units | None
     replace_with: str | None
     line: str | None
     options: Sequence[str] | None = None
@@ -59,7 +66,7 @@ class WantedReturn:
     """Units of a line that the customer wants to send back or exchange."""
 
     product: str
-    quantity: int
+    quantity: Units
     replace_with: str | None
     line: str | None
     reason: ReturnReason
@@ -75,7 +82,7 @@ def line_details(order: Order, line: OrderLine) -> dict[str, Any]:
     """Describe a line's options and note, with its code if its variant has other lines."""
     details = {
         "line": line_code(line) if order.units_of(line.variant_id) > line.quantity else "",
-        "options": [f"{each.group}: {each.choice}" for each in line.options],
+        "options": [f"{each.group}: {each.choice}" for each in line.repeated_options],
         "note": line.note,
         "added_by_staff": line.is_custom,
     }
@@ -85,24 +92,47 @@ def line_details(order: Order, line: OrderLine) -> dict[str, Any]:
 async def find_variant(
     context: AgentContext, products: ProductQueries, code: str
 ) -> tuple[ProductId, VariantId]:
-    """Resolve a code to a variant.
+    """Resolve a code to the ids of a variant. Raises as `get_variant` does."""
+    row, variant = await get_variant(context, products, code)
+    return row.id, variant.id
+
+
+async def get_variant(
+    context: AgentContext, products: ProductQueries, code: str, loaded: Sequence[ProductRow] = ()
+) -> tuple[ProductRow, VariantRow]:
+    """Resolve a code to a variant. Its product is read unless it is among the ``loaded``.
 
     Raises `UnknownHandle`, `NotForSale`, `VariantRequired`, `CustomItem`.
     """
     handle = context.handles.get(code)
     if handle.product_id == CUSTOM_PRODUCT:
         raise CustomItem
-    if handle.variant_id is not None:
-        return handle.product_id, handle.variant_id
-    rows = await products.get_many(context.tenant_id, [handle.product_id])
-    variants = [variant for row in for_sale(rows) for variant in row.variants]
+    rows = [row for row in loaded if row.id == handle.product_id]
+    rows = rows or list(await products.get_many(context.tenant_id, [handle.product_id]))
+    if handle.variant_id is None:
+        rows = for_sale(rows)
+
+    variants = [v for row in rows for v in row.variants if handle.variant_id in (None, v.id)]
     if not variants:
         raise NotForSale
     if len(variants) > 1:
-        _, codes = context.handles.show(handle.product_id, [each.id for each in variants])
-        choices = [{"code": codes[each.id], "name": each.name} for each in variants]
-        raise VariantRequired(variants=choices)
-    return handle.product_id, variants[0].id
+        raise variant_required(context, handle.product_id, variants)
+    return rows[0], variants[0]
+
+
+def variant_required(
+    context: AgentContext, product_id: ProductId, variants: Sequence[VariantRow]
+) -> VariantRequired:
+    _, codes = context.handles.show(product_id, [variant.id for variant in variants])
+    choices = [{"code": codes[variant.id], "name": variant.name} for variant in variants]
+    return VariantRequired(variants=choices)
+
+
+def option_requests(row: ProductRow, words: Sequence[str]) -> tuple[OptionRequest, ...]:
+    """Turn repeats into counts. Without any, keep the customer's words. Raises `UnknownOption`."""
+    requests = tuple(map(OptionRequest, words))
+    counted = count_repeats(row.option_groups, requests)
+    return counted if len(counted) < len(requests) else requests
 
 
 def lines_of(context: AgentContext, order: Order, code: str) -> list[OrderLine]:
@@ -137,21 +167,67 @@ def is_applied(context: AgentContext, order: Order, item: WantedChange) -> bool:
 async def item_change(
     context: AgentContext, products: ProductQueries, order: Order, item: WantedChange
 ) -> ItemChange:
-    """Resolve a wanted change. Raises `UnsafeFreeText`, and as `find_line` and `find_variant`."""
-    change = ItemChange(
-        quantity=item.quantity,
-        options=None if item.options is None else tuple(map(OptionRequest, item.options)),
-        note=item.note and validate_free_text(context, item.note),
-    )
+    """Resolve a wanted change.
+
+    Raises `UnsafeFreeText`, `QuantityNotInSteps`, `UnknownOption`, and as `find_line` and
+    `get_variant`.
+    """
+    change = ItemChange(note=item.note and validate_free_text(context, item.note))
     code = item.replace_with
     if code or item.quantity == 0 or lines_of(context, order, item.product):
-        change = replace(change, line_id=find_line(context, order, item.product, item.line).id)
+        line = find_line(context, order, item.product, item.line)
+        change = replace(change, line_id=line.id)
+        line = await _as_requested(context, products, order, line)
+        product_id = line.product_id
+        name = line.name
+        unit = line.unit
+        steps = line.quantity
     else:
         code = item.product
-    if not code:
-        return change
-    product_id, variant_id = await find_variant(context, products, code)
-    return replace(change, product_id=product_id, variant_id=variant_id)
+        unit = NO_UNIT
+        steps = 1
+
+    quantity = item.quantity
+    if code:
+        row, variant = await get_variant(context, products, code)
+        change = replace(change, product_id=row.id, variant_id=variant.id)
+        if quantity is None and _mixes_steps(order, change, unit, variant.unit):
+            quantity = unit.to_number(steps)
+        product_id = row.id
+        name = full_name(row, variant)
+        unit = variant.unit
+
+    if quantity is not None:
+        change = replace(change, quantity=to_steps(quantity, unit, name))
+    if item.options is not None:
+        rows = await products.get_many(context.tenant_id, [product_id])
+        if item.options and not rows:
+            raise CustomItem
+        change = replace(change, options=option_requests(rows[0], item.options) if rows else ())
+    return change
+
+
+def _mixes_steps(order: Order, change: ItemChange, *units: Unit) -> bool:
+    """Check whether a kept number of steps could mean another quantity after a change."""
+    ordered = (line.unit for line in order.lines if line.id == change.line_id)
+    return len({unit.steps for unit in (*ordered, *units)}) > 1
+
+
+async def _as_requested(
+    context: AgentContext, products: ProductQueries, order: Order, line: OrderLine
+) -> OrderLine:
+    """Give a line the product, unit and quantity of the waiting request that a change adds to."""
+    waiting = order.waiting_request.items if order.waiting_request else ()
+    earlier = next((change for change in waiting if change.line_id == line.id), None)
+    if earlier is None or earlier.quantity == 0:
+        return line
+
+    line = replace(line, quantity=earlier.quantity or line.quantity)
+    if earlier.product_id is None:
+        return line
+    row = await products.get(context.tenant_id, earlier.product_id)
+    unit = next((v.unit for v in row.variants if v.id == earlier.variant_id), line.unit)
+    return replace(line, product_id=row.id, unit=unit)
 
 
 def choose_line(lines: Sequence[OrderLine], code: str | None) -> OrderLine:
@@ -174,6 +250,7 @@ def options_data(context: AgentContext, groups: Sequence[OptionGroup]) -> dict[s
             "choices": [_choice(context, each) for each in group.available],
             **({"required": True} if group.required else {}),
             **({"several": True} if group.multiple else {}),
+            **({"exactly": group.exactly, "may_repeat": True} if group.exactly else {}),
         }
         for group in groups
         if group.available

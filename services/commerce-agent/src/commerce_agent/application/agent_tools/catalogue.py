@@ -9,7 +9,7 @@ from typing import Any
 
 from commerce_agent.application.agent_tools.basket_lines import options_data, surcharge_facts
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.agent_tools.prices import derived_prices, terms_data
+from commerce_agent.application.agent_tools.prices import derived_prices, offered_price, terms_data
 from commerce_agent.application.agent_tools.products.shopping_list import ListLine, list_data
 from commerce_agent.application.agent_tools.products.variants import (
     Interest,
@@ -28,6 +28,7 @@ from commerce_agent.application.services.follow_ups.stock_requests import StockR
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.value_objects.catalogue.axes import image_of
+from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.replies import NO_FACTS, ProductFact, TurnFacts
 from shared.kernel.errors import Conflict
@@ -258,18 +259,24 @@ def _cut(row: ProductRow, max_length: int) -> str:
 
 
 def product_fact(row: ProductRow, variant: VariantRow) -> ProductFact:
-    offered = variant.offer()
-    steps = tuple((step.min_quantity, step.price.amount) for step in variant.lower_prices)
+    unit = variant.unit
+    tiers = tuple(
+        (unit.to_number(tier.min_quantity), unit.whole_price(tier.price).amount)
+        for tier in variant.lower_prices
+    )
     return ProductFact(
         row.name,
         variant.name,
-        offered.price.amount,
-        max(variant.stock, 0) if variant.track_stock else None,
+        offered_price(variant),
+        None if variant.sellable is None else unit.to_number(max(variant.sellable, 0)),
         row.description,
         surcharge_facts(row.option_groups),
-        quantity_prices=steps,
-        is_made_to_order=not variant.track_stock,
-        saving=offered.saving,
+        quantity_prices=tiers,
+        is_made_to_order=variant.stock_mode is StockMode.MADE_TO_ORDER,
+        saving=variant.offer().saving * unit.steps,
+        is_not_counted=variant.stock_mode is StockMode.NOT_COUNTED,
+        unit=unit,
+        holds=variant.pack_unit.to_number(variant.pack.count) if variant.pack else 0,
     )
 
 

@@ -16,6 +16,7 @@ from commerce_agent.application.agent_tools.addresses.regions import (
     region_question,
     with_region,
 )
+from commerce_agent.application.agent_tools.basket_lines import variant_required
 from commerce_agent.application.agent_tools.catalogue import with_customer_prices
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
@@ -32,13 +33,19 @@ from commerce_agent.application.agent_tools.order_results import (
     SHIPPING_BLOCK,
     order_fact,
 )
+from commerce_agent.application.agent_tools.products.quantities import to_steps
 from commerce_agent.application.ports.delivery import (
     CourierKeyRefused,
     CouriersUnavailable,
     TrackingNotFound,
 )
 from commerce_agent.application.ports.turns.actions import CallOutcome
-from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
+from commerce_agent.application.queries.product_queries import (
+    ProductQueries,
+    ProductRow,
+    VariantRow,
+    for_sale,
+)
 from commerce_agent.application.services.delivery import DeliveryService, ShippingQuoteNeeded
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.order_terms import Item
@@ -60,6 +67,7 @@ from commerce_agent.domain.services.delivery.routes import OutsideDeliveryArea, 
 from commerce_agent.domain.services.delivery.rules import OutsideArea
 from commerce_agent.domain.services.delivery.schedule import TimeNotAvailable
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
@@ -255,7 +263,7 @@ class DeliveryTools:
         *,
         place: str = "",
         product: str | None = None,
-        quantity: int = 1,
+        quantity: Units = 1,
         region: str | None = None,
     ) -> ToolOutcome | None:
         """Give the rates to a place or pin for a product, or else the basket, or else one kilogram.
@@ -386,7 +394,7 @@ class DeliveryTools:
         return await self.destinations.for_estimate(context, place)
 
     async def _goods(
-        self, context: AgentContext, code: str | None, quantity: int
+        self, context: AgentContext, code: str | None, quantity: Units
     ) -> tuple[list[Item], int | None]:
         """Return the items to weigh, and their price unless they are the basket's.
 
@@ -406,7 +414,16 @@ class DeliveryTools:
         ]
         if not variants:
             raise NotForSale
-        variant = max(variants, key=lambda each: each.weight_grams)
-        item = OrderItem(product_id=handle.product_id, variant_id=variant.id, quantity=quantity)
-        price = min(each.offer(quantity).price.amount for each in variants)
-        return [item], (price + least_surcharge(rows[0].option_groups)) * quantity
+        if len({variant.unit.key for variant in variants}) > 1:
+            raise variant_required(context, handle.product_id, variants)
+
+        row = rows[0]
+        steps = {variant.id: to_steps(quantity, variant.unit, row.name) for variant in variants}
+        heaviest = max(variants, key=lambda variant: variant.weight_grams * steps[variant.id])
+        item = OrderItem(product_id=row.id, variant_id=heaviest.id, quantity=steps[heaviest.id])
+        return [item], min(_least_amount(row, variant, steps[variant.id]) for variant in variants)
+
+
+def _least_amount(row: ProductRow, variant: VariantRow, steps: int) -> int:
+    surcharge = least_surcharge(row.option_groups, steps=variant.unit.steps)
+    return (variant.offer(steps).price.amount + surcharge) * steps

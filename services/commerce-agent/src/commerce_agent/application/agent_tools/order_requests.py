@@ -3,8 +3,8 @@
 None decides anything. A block acknowledges the request, so that no model has to word it.
 """
 
-from collections.abc import Callable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import partial
@@ -33,6 +33,11 @@ from commerce_agent.application.agent_tools.destination import (
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.agent_tools.order_results import one_order, order_fact
 from commerce_agent.application.agent_tools.prices import change_prices, difference
+from commerce_agent.application.agent_tools.products.quantities import (
+    full_name,
+    to_steps,
+    unit_data,
+)
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.correction_pricing import unpriced_order
@@ -42,7 +47,7 @@ from commerce_agent.application.services.return_lines import price_lines, reques
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.order_return import MAX_PHOTOS, Return
+from commerce_agent.domain.entities.order_return import MAX_PHOTOS, NotReturnable, Return
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.customer_texts import order_requests as texts
 from commerce_agent.domain.services.customer_texts.returns import return_text
@@ -190,7 +195,8 @@ class OrderRequestTools:
         target = await self._order(context, order, partial(_has_sent, context, items))
         wanted = [await self._returned(context, target, each) for each in items]
         async with self.uow(context.tenant_id) as uow:
-            lines = await request_lines(uow, target, wanted, ())
+            with _left_in_units(target):
+                lines = await request_lines(uow, target, wanted, ())
             amounts, _ = await price_lines(uow, target, lines, 0, CUSTOMER)
         prices = difference(context, amounts.price - amounts.credit)
 
@@ -202,15 +208,16 @@ class OrderRequestTools:
             name = f"return {saved.id.hex[-4:]}"
             return _acknowledged(context, target, name, text, if_approved=prices)
 
-        await ReturnService(self.uow).request(
-            context.tenant_id,
-            target.id,
-            wanted,
-            actor=CUSTOMER,
-            photo_ids=photos,
-            customer_id=context.customer_id,
-            effect=context.change(acknowledge),
-        )
+        with _left_in_units(target):
+            await ReturnService(self.uow).request(
+                context.tenant_id,
+                target.id,
+                wanted,
+                actor=CUSTOMER,
+                photo_ids=photos,
+                customer_id=context.customer_id,
+                effect=context.change(acknowledge),
+            )
 
     async def _withdraw_change(self, context: AgentContext, number: str | None) -> None:
         order = await self._order(context, number, lambda each: each.waiting_request is not None)
@@ -317,9 +324,10 @@ class OrderRequestTools:
     ) -> ReturnItem:
         code = item.replace_with
         wanted = await find_variant(context, self.products, code) if code else (None, None)
+        line = find_line(context, order, item.product, item.line)
         return ReturnItem(
-            line_id=find_line(context, order, item.product, item.line).id,
-            quantity=item.quantity,
+            line_id=line.id,
+            quantity=to_steps(item.quantity, line.unit, line.name),
             reason=item.reason,
             note=item.note,
             wanted_product_id=wanted[0],
@@ -331,7 +339,7 @@ class OrderRequestTools:
     ) -> texts.VariantNames:
         ids = {item.product_id for each in requests if each for item in each.items}
         rows = await self.products.get_many(context.tenant_id, list(filter(None, ids)))
-        return {v.id: (f"{e.name} {v.name}".strip(), v.in_stock) for e in rows for v in e.variants}
+        return {v.id: (full_name(e, v), v.in_stock, v.unit) for e in rows for v in e.variants}
 
 
 async def request_cancellation(uow: UnitOfWorkFactory, context: AgentContext, order: Order) -> None:
@@ -345,6 +353,18 @@ async def request_cancellation(uow: UnitOfWorkFactory, context: AgentContext, or
     await CorrectionRequests(uow).request_correction(
         context.tenant_id, order.id, request, effect=context.change(acknowledge)
     )
+
+
+@contextmanager
+def _left_in_units(order: Order) -> Iterator[None]:
+    """Give the quantity that can still be returned in whole units."""
+    try:
+        yield
+    except NotReturnable as error:
+        units = (line.unit for line in order.lines if line.sku == error.data.get("sku"))
+        if unit := next(units, None):
+            error.data |= {"left": unit.to_number(error.data["left"]), **unit_data(unit)}
+        raise
 
 
 def _with_question(outcome: ToolOutcome, question: Block) -> ToolOutcome:

@@ -14,6 +14,7 @@ from commerce_agent.application.agent_tools.context import (
     error_result,
 )
 from commerce_agent.application.agent_tools.deals.data import deal_data
+from commerce_agent.application.agent_tools.products.quantities import unit_data
 from commerce_agent.application.agent_tools.vouchers import discount_facts
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.actions import CallOutcome
@@ -77,17 +78,22 @@ _ROLES: Final = {role.value: role for role in AmountRole} | {
 
 def order_fact(order: Order) -> OrderFact:
     """Describe an order for the reply check. A reversed payment counts as a cancellation."""
-    lines = order.lines
     return OrderFact(
         id=str(order.id),
         status=OrderStatus.CANCELLED if order.is_reversed else order.customer_status,
         number=order.number or "",
-        lines=tuple(LineFact(e.name, e.quantity, e.unit_price.amount, e.saving) for e in lines),
+        lines=tuple(map(_line_fact, order.lines)),
         amounts=tuple(_amounts(order)),
         tracking=order.tracking,
         unpaid_progress=order.unpaid_progress,
         part_paid=order.gross_paid if order.is_part_paid and not order.is_paid_by_customer else 0,
     )
+
+
+def _line_fact(line: OrderLine) -> LineFact:
+    unit = line.unit
+    price = unit.whole_price(line.unit_price).amount
+    return LineFact(line.name, unit.to_number(line.quantity), price, line.saving * unit.steps, unit)
 
 
 def _parts(order: Order) -> dict[str, int]:
@@ -108,7 +114,11 @@ def _amounts(order: Order) -> Iterator[AmountFact]:
     yield AmountFact(AmountRole.TOTAL, order.total.amount)
     for part in _parts(order).values():  # a reply may call any of them the amount to pay
         yield AmountFact(AmountRole.TOTAL, part)
-    surcharges = {each.surcharge.amount for line in order.lines for each in line.options}
+    surcharges = {
+        line.unit.whole_price(option.surcharge).amount
+        for line in order.lines
+        for option in line.options
+    }
     yield from (AmountFact(AmountRole.OTHER, each) for each in sorted(surcharges) if each)
     for charge in (*order.charges, *order.included_charges):
         yield AmountFact(_ROLES.get(charge.kind, AmountRole.OTHER), abs(charge.amount.amount))
@@ -176,8 +186,8 @@ def recap(
     repriced = [
         {
             "name": change.line.name,
-            "was": format_money(change.line.unit_price, context.language),
-            "now": format_money(change.price, context.language),
+            "was": change.line.unit.format_price(change.line.unit_price, context.language),
+            "now": change.line.unit.format_price(change.price, context.language),
         }
         for change in shown.repriced
     ]
@@ -277,22 +287,24 @@ def cancelled(context: AgentContext, order: Order) -> ToolOutcome:
 
 def insufficient_stock(order: Order, error: OutOfStock) -> ToolOutcome:
     """Build the result of a confirmation that failed for lack of stock."""
-    name = next(line.name for line in order.lines if line.sku == error.data["sku"])
-    available = int(error.data["available"])
+    names = (line.name for line in order.lines if line.sku == error.data["sku"])
+    data = {"name": next(names, "")} | error.data
+    shown = {key: value for key, value in data.items() if key not in ("sku", "wanted")}
     return ToolOutcome(
-        result=error_result(error.code, error.detail, name=name, available=available),
-        facts=(Fact(FactKind.NUMBER, str(available)),),
+        result=error_result(error.code, error.detail, **shown),
+        facts=(Fact(FactKind.NUMBER, str(data["available"])),),
         blocks=(Block(name=BASKET_BLOCK, text=""),),  # withdraws this turn's recap
     )
 
 
 def below_minimum(context: AgentContext, order: Order, error: BelowMinimum) -> ToolOutcome:
     """Build the result that asks the customer for more of a product, in place of the recap."""
-    question = minimum_text(context.language, **error.data)
+    data = error.data | {"quantity": error.unit.to_number(error.steps)}
+    question = minimum_text(context.language, unit=error.unit, **data)
     block = Block(name=BASKET_BLOCK, text=f"{basket_text(order, context.language)}\n\n{question}")
     outcome = _outcome(context, {}, [order], block, state=ConversationState.ORDERING)
     advice = "The block asks the customer to add more. Call quote_total again after that."
-    return replace(outcome, result=error_result(error.code, advice, block=block.mark, **error.data))
+    return replace(outcome, result=error_result(error.code, advice, block=block.mark, **data))
 
 
 def one_order(context: AgentContext, order: Order) -> ToolOutcome:
@@ -424,7 +436,10 @@ def _approval_data(order: Order) -> dict[str, str]:
 
 def order_summary(context: AgentContext, order: Order) -> dict[str, Any]:
     """Describe an order in a list."""
-    items = [f"{line.quantity} x {line.name}" for line in order.lines[:_MAX_ITEMS]]
+    items = [
+        f"{line.unit.format(line.quantity, context.language)} x {line.name}"
+        for line in order.lines[:_MAX_ITEMS]
+    ]
     return {
         "number": order.number,
         "status": order_fact(order).status.value,
@@ -448,12 +463,13 @@ def delivery_data(context: AgentContext, delivery: Delivery) -> dict[str, Any]:
 
 def _line(context: AgentContext, line: OrderLine) -> dict[str, Any]:
     _, codes = context.handles.show(line.product_id, [line.variant_id])
-    regular = format_money(line.regular_unit_price, context.language)
+    regular = line.unit.format_price(line.regular_unit_price, context.language)
     return {
         "product": codes[line.variant_id],
         "name": line.name,
-        "quantity": line.quantity,
-        "price": format_money(line.unit_price, context.language),
+        "quantity": line.unit.to_number(line.quantity),
+        **unit_data(line.unit),
+        "price": line.unit.format_price(line.unit_price, context.language),
         **({"price_kind": line.price_kind.value, "regular_price": regular} if line.saving else {}),
         "amount": format_money(line.amount, context.language),
     }

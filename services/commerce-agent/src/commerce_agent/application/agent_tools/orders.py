@@ -1,12 +1,10 @@
 """Agent tools for the customer's basket and orders."""
 
-from collections import Counter
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
-from typing import Any
 
 from commerce_agent.application.agent_tools import delivery as shipping_results
 from commerce_agent.application.agent_tools import order_results
@@ -14,9 +12,10 @@ from commerce_agent.application.agent_tools.basket_lines import (
     CustomItem,
     WantedChange,
     WantedLine,
-    find_variant,
+    get_variant,
     is_applied,
     item_change,
+    option_requests,
 )
 from commerce_agent.application.agent_tools.cancellation import (
     CancellationNotRequested,
@@ -53,10 +52,17 @@ from commerce_agent.application.agent_tools.destination import (
 )
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.agent_tools.order_requests import request_cancellation
+from commerce_agent.application.agent_tools.products.quantities import (
+    full_name,
+    in_units,
+    shortages,
+    sold_out_today,
+    to_steps,
+)
 from commerce_agent.application.agent_tools.vouchers import VoucherTools
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.shop_agent import PendingRecap
-from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
+from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import (
@@ -67,14 +73,14 @@ from commerce_agent.application.services.orders.order_service import (
 from commerce_agent.domain.entities.order import Order, OrderNotOpen, RecapOutdated
 from commerce_agent.domain.entities.orders.errors import BelowMinimum
 from commerce_agent.domain.entities.voucher import VoucherRefused
-from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.delivery.places import Place
 from commerce_agent.domain.services.intents.consent import is_quote
 from commerce_agent.domain.services.intents.order_confirmation import unknown_words
 from commerce_agent.domain.services.intents.payment_words import resolve_method
 from commerce_agent.domain.services.orders.changes import is_copy
 from commerce_agent.domain.services.orders.recap_content import recap_content
-from commerce_agent.domain.value_objects.ids import OrderId, VariantId
+from commerce_agent.domain.value_objects.catalogue.units import Units
+from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.deals import DealWaiting
 from commerce_agent.domain.value_objects.orders.stages import Action
@@ -116,18 +122,24 @@ class OrderTools:
         context: AgentContext,
         *,
         product: str | None = None,
-        quantity: int = 1,
+        quantity: Units = 1,
         items: Sequence[WantedLine | tuple[str, int]] = (),
     ) -> None:
         """Add ``product`` and every line in ``items``, all or none.
 
-        Raises `UnknownHandle`, `VariantRequired`, `TooFewInStock`, and as
+        Raises `UnknownHandle`, `VariantRequired`, `QuantityNotInSteps`, `TooFewInStock`, and as
         `OrderService.put_all_in_basket`.
         """
         context = await self.customer_orders.with_last_delivery(context)
         requested = [*([(product, quantity)] if product else ()), *items]
-        lines = [await self._item(context, each) for each in requested]
-        await self._require_stock(context, lines)
+        wanted = [line if isinstance(line, WantedLine) else WantedLine(*line) for line in requested]
+        ids = dict.fromkeys(context.handles.get(line.product).product_id for line in wanted)
+        rows = await self.products.get_many(context.tenant_id, list(ids))
+        lines = [await self._item(context, line, rows) for line in wanted]
+
+        # all short lines at once, so that one reply can name them
+        if short := [shortage for row in rows for shortage in shortages(row, lines)]:
+            raise TooFewInStock(**short[0], also_short=short[1:])
         await self.orders.put_all_in_basket(
             context.tenant_id,
             context.customer_id,
@@ -226,7 +238,9 @@ class OrderTools:
                 return await self.quote_total(context, time=time.isoformat())
             return await self._place(context, asked, order, customer_note or details, time)
         except OutOfStock as error:
-            return order_results.insufficient_stock(order, error)
+            ids = list({line.product_id for line in order.catalogue_lines})
+            shortage = in_units(error, await self.products.get_many(context.tenant_id, ids))
+            return order_results.insufficient_stock(order, shortage)
         except NotAgreed as error:
             return await self._ask_again(context, asked, order, error)
         except _OUTDATED:
@@ -383,6 +397,12 @@ class OrderTools:
             # a custom line's price may hold only for the quantity that staff set
             if change.line_id and draft.line(change.line_id).is_custom and change.quantity != 0:
                 raise CustomItem
+
+        if product_ids := {change.product_id for change in changes if change.product_id}:
+            rows = await self.products.get_many(context.tenant_id, list(product_ids))
+            held = {line.variant_id for line in draft.lines}
+            if short := sold_out_today(rows, {change.variant_id for change in changes} - held):
+                raise TooFewInStock(**short[0], also_short=short[1:])
         return await self.orders.change_lines(
             context.tenant_id, draft.id, changes, fence=context.effect()
         )
@@ -426,31 +446,15 @@ class OrderTools:
     async def _draft(self, context: AgentContext) -> Order:
         return await self.customer_orders.find(context, None, OrderStatus.DRAFT)
 
-    async def _require_stock(self, context: AgentContext, lines: Sequence[OrderItem]) -> None:
-        """Raise `TooFewInStock` for all short lines at once, so that one reply can name them."""
-        wanted: Counter[VariantId] = Counter()
-        for line in lines:
-            wanted[line.variant_id] += line.quantity
-        ids = list(dict.fromkeys(line.product_id for line in lines))
-        rows = await self.products.get_many(context.tenant_id, ids)
-
-        short: list[dict[str, Any]] = [
-            {"name": f"{row.name} {variant.name}".strip(), "available": max(variant.stock, 0)}
-            for row in for_sale(rows)
-            for variant in row.variants
-            if variant.track_stock and wanted[variant.id] > max(variant.stock, 0)
-        ]
-        if short:
-            raise TooFewInStock(**short[0], also_short=short[1:])
-
-    async def _item(self, context: AgentContext, line: WantedLine | tuple[str, int]) -> OrderItem:
-        wanted = line if isinstance(line, WantedLine) else WantedLine(*line)
-        product_id, variant_id = await find_variant(context, self.products, wanted.product)
+    async def _item(
+        self, context: AgentContext, wanted: WantedLine, rows: Sequence[ProductRow]
+    ) -> OrderItem:
+        row, variant = await get_variant(context, self.products, wanted.product, rows)
         return OrderItem(
-            product_id=product_id,
-            variant_id=variant_id,
-            quantity=wanted.quantity,
-            options=[OptionRequest(each) for each in wanted.options],
+            product_id=row.id,
+            variant_id=variant.id,
+            quantity=to_steps(wanted.quantity, variant.unit, full_name(row, variant)),
+            options=option_requests(row, wanted.options),
             note=wanted.note and validate_free_text(context, wanted.note),
         )
 

@@ -4,6 +4,7 @@ from contextlib import suppress
 from typing import Any, Final
 
 from commerce_agent.application.agent_tools.context import AgentContext
+from commerce_agent.application.agent_tools.products.quantities import pack_content, unit_data
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.correction_pricing import NO_CHOICE, corrected_order
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -11,6 +12,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.delivery import date_text
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.catalogue.prices import Offer, PriceKind
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, TurnFacts
 from shared.kernel.errors import DomainError
@@ -25,20 +27,32 @@ def money_text(context: AgentContext, amount: int) -> str:
 
 
 def price_data(context: AgentContext, variant: VariantRow) -> dict[str, Any]:
-    steps = {
-        f"{each.min_quantity} or more": format_money(each.price, context.language)
-        for each in variant.lower_prices
+    """Describe the prices of a whole unit, and that unit."""
+    unit = variant.unit
+    language = context.language
+    tiers = {
+        f"{unit.format(tier.min_quantity, language)} or more": unit.format_price(
+            tier.price, language
+        )
+        for tier in variant.lower_prices
     }
     offered = variant.offer()
     return {
-        "price": format_money(offered.price, context.language),
-        **_saving_data(context, offered),
-        **({"quantity_prices": steps} if steps else {}),
+        "price": unit.format_price(offered.price, language),
+        **unit_data(unit),
+        **({"holds": pack_content(variant, language)} if variant.pack else {}),
+        **_saving_data(context, offered, unit),
+        **({"quantity_prices": tiers} if tiers else {}),
     }
 
 
-def _saving_data(context: AgentContext, offered: Offer) -> dict[str, str]:
-    regular = format_money(offered.regular_price, context.language)
+def offered_price(variant: VariantRow) -> int:
+    """Return today's price of a whole unit, in minor units."""
+    return variant.current_whole_price.amount
+
+
+def _saving_data(context: AgentContext, offered: Offer, unit: Unit) -> dict[str, str]:
+    regular = unit.format_price(offered.regular_price, context.language)
     if offered.kind is PriceKind.PRICE_LIST:
         return {"price_kind": "reseller", "regular_price": regular}
     if offered.last_day is None:
@@ -51,7 +65,7 @@ def _saving_data(context: AgentContext, offered: Offer) -> dict[str, str]:
 
 def derived_prices(context: AgentContext, row: ProductRow) -> tuple[dict[str, Any], TurnFacts]:
     """Compute, for one unit at each price, the price after a public voucher and the deposit."""
-    prices = sorted({each.price.amount for each in row.offers()})[:MAX_PRICES]
+    prices = sorted(set(map(offered_price, row.variants)))[:MAX_PRICES]
     derived = {
         f"price_with_{each.code}": {
             price: price - terms.off(price) for price in prices if price >= terms.min_spend
@@ -79,10 +93,15 @@ def derived_prices(context: AgentContext, row: ProductRow) -> tuple[dict[str, An
 
 def terms_data(row: ProductRow) -> dict[str, Any]:
     """Describe the minimum quantity, the lead time and the deposit, if the product has any."""
-    has_counts = row.min_quantity > 1 or any(each.lower_prices for each in row.variants)
+    has_tiers = any(variant.lower_prices for variant in row.variants)
+    has_counts = row.min_quantity > 1 or has_tiers
+    has_packs = any(variant.pack for variant in row.variants)
+    has_one_unit = len({variant.unit.key for variant in row.variants}) == 1
     terms = {
         "minimum_order": row.min_quantity if row.min_quantity > 1 else 0,
-        "variants_count_together": has_counts and len(row.variants) > 1,
+        "minimum_counts_what_a_pack_holds": row.min_quantity > 1 and has_packs,
+        "variants_count_together": has_counts and len(row.variants) > 1 and has_one_unit,
+        "quantity_prices_count_each_unit_apart": has_tiers and not has_one_unit,
         "ready_in_days": row.lead_days,
         "deposit_percent": row.deposit and row.deposit.percent,
     }

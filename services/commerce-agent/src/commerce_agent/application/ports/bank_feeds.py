@@ -57,6 +57,7 @@ class FeedLines:
 
     lines: Sequence[IncomingLine]
     is_complete: bool
+    has_unreadable_line: bool = False
 
 
 class FeedClient(Protocol):
@@ -98,7 +99,7 @@ class BankFeedStore(Protocol):
         ...
 
     async def needs_refresh(self) -> bool:
-        """Check whether an order was placed for which the feed should read the bank now."""
+        """Check for a new proof or order for which the feed should read the bank now."""
         ...
 
     async def save(self, feed: BankFeed) -> None: ...

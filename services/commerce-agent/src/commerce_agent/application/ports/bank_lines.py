@@ -1,28 +1,19 @@
 """Ports for bank lines, and for finding the orders and entries that a line may stand for."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.domain.entities.bank_line import BankLine
-from commerce_agent.domain.services.bank_lines.matching import Claimant, RecordedEntry
-from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
-from shared.kernel.money import Money
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class OrderSuggestion:
-    order_id: OrderId
-    number: str
-    customer: str | None
-    status: OrderStatus
-    due: Money
-    """The awaited amount that is nearest to the line's."""
-    is_exact: bool
-    """False if the line is less than ``due`` by no more than a unique code."""
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.bank_lines.candidates import OpenOrder
+from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
+from commerce_agent.domain.services.bank_lines.paying import Claimant
+from commerce_agent.domain.services.bank_lines.qris_settlements import QrisReceipt
+from commerce_agent.domain.services.payments.near_amounts import NearRange
+from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
 
 
 class BankLineStore(Protocol):
@@ -32,6 +23,10 @@ class BankLineStore(Protocol):
     """
 
     async def get(self, line_id: UUID) -> BankLine:
+        """Raises `BankLineNotFound`."""
+        ...
+
+    async def get_many(self, line_ids: Collection[UUID]) -> list[BankLine]:
         """Raises `BankLineNotFound`."""
         ...
 
@@ -59,7 +54,7 @@ class BankLineStore(Protocol):
     async def unexplained(
         self, amount: int, *, account_id: UUID | None, first_day: date, last_day: date
     ) -> list[BankLine]:
-        """Return the unexplained lines of an amount, of one account or of all."""
+        """Return one or every account's unexplained lines of an amount, except private ones."""
         ...
 
     async def find_by_entry(self, entry_id: UUID) -> BankLine | None: ...
@@ -67,6 +62,20 @@ class BankLineStore(Protocol):
     async def awaiting_match(self) -> list[tuple[UUID, int]]:
         """Return the ids and amounts of the lines for the matcher, oldest first, without a lock."""
         ...
+
+
+class QrisSettlementStore(Protocol):
+    """Searches for QRIS settlements and the receipts that they pay out, without locks."""
+
+    async def unexplained(self, *, since: datetime) -> list[UUID]:
+        """Return the ids of the QRIS lines that are open to the matcher."""
+        ...
+
+    async def receipts(self, *, since: datetime) -> list[QrisReceipt]:
+        """Return the QRIS account's receipts that were recorded since then, by time of payment."""
+        ...
+
+    async def balance(self, account_id: MoneyAccountId) -> int: ...
 
 
 class BankMatchStore(Protocol):
@@ -99,8 +108,28 @@ class BankMatchStore(Protocol):
         """Check whether a credit's amount left another account of the shop at about its time."""
         ...
 
-    async def suggested_orders(
-        self, line_ids: Collection[UUID]
-    ) -> Mapping[UUID, Sequence[OrderSuggestion]]:
-        """Return, by line, the unpaid orders that its amount fits, the likeliest first."""
+    async def open_orders(self, *, start: datetime, end: datetime) -> list[OpenOrder]:
+        """Return the unpaid orders placed until ``end``; ended ones only from ``start`` on."""
+        ...
+
+    async def orders_paid_with(
+        self, amounts: Collection[int], *, start: datetime
+    ) -> set[tuple[int, OrderId]]:
+        """Return the amount and order of each such receipt since ``start``, test orders' too."""
+        ...
+
+    async def unexplained_amounts(self, *, start: datetime, end: datetime) -> set[int]:
+        """Return the amounts of all accounts' unexplained credits."""
+        ...
+
+    async def unexplained_credits(self, near: NearRange, *, start: datetime) -> list[BankLine]:
+        """Return all accounts' unexplained credits in a range, newest first and without a lock."""
+        ...
+
+    async def read_orders(self, ids: Collection[OrderId]) -> list[Order]:
+        """Return copies of the orders that exist, without a lock."""
+        ...
+
+    async def read_receipts(self, ids: Collection[UUID]) -> list[Payment]:
+        """Return copies of the payments that exist, without a lock."""
         ...

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Protocol
+from typing import Any, Protocol
 from uuid import UUID
 
 from commerce_agent.application.queries.product_queries import ProductRow
@@ -10,6 +10,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.services.search.preferences import ProductOrder
 from commerce_agent.domain.value_objects.catalogue.stock import Shelf
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
@@ -51,6 +52,12 @@ class CatalogueSearch(Protocol):
         """List the products in stock first, then by recent sales, then by name."""
         ...
 
+    async def oldest_first(
+        self, tenant_id: TenantId, *, category: str | None = None, limit: int
+    ) -> SearchResult:
+        """List the products in an order that sales, stock and new products do not change."""
+        ...
+
     async def names_product(
         self, tenant_id: TenantId, words: Sequence[str], *, besides: str
     ) -> bool:
@@ -84,6 +91,11 @@ class OutOfStock(Conflict):
     code = "out_of_stock"
     message = "There is not enough stock for the ordered quantity."
 
+    def __init__(self, detail: str = "", /, *, unit: Unit = NO_UNIT, **data: Any) -> None:
+        super().__init__(detail, **data)
+        self.unit = unit
+        """The unit of the ordered variant, whose steps the numbers count."""
+
 
 class Stock(Protocol):
     """Moves the stock of an order's lines and logs each movement, in the caller's transaction.
@@ -92,12 +104,19 @@ class Stock(Protocol):
     order: the order's status, read under its lock, says which is next. A test order moves nothing,
     but is refused like any other if the stock is too low.
 
+    A pack moves the stock of its base, by the count that the order's line has.
+
     Whether an order moves a variant is decided when it reserves: if the variant is made to order
     then, it never does. Switching ``track_stock`` later changes nothing for that order.
     """
 
-    async def reserve(self, order: Order, *, had: Order | None = None) -> None:
+    async def reserve(
+        self, order: Order, *, had: Order | None = None, corrects_stock: bool = False
+    ) -> None:
         """Reserve the order's units. Those that it ``had`` keep their cost; others get the stock's.
+
+        With ``corrects_stock``, a count is first raised by what is missing. Other orders keep
+        their reservations.
 
         Raises:
             OutOfStock: a line has insufficient stock; the caller must not commit.

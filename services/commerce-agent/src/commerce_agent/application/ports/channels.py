@@ -192,6 +192,10 @@ class ChannelHistory(Protocol):
 
     async def set_gap_repair(self, channel_id: ChannelId, state: GapRepair) -> None: ...
 
+    async def is_processed(self, channel_id: ChannelId, *, until: datetime) -> bool:
+        """Check that what came until then, or from the history, is stored with its files."""
+        ...
+
     async def unknown_ids(self, channel_id: ChannelId, native_ids: Sequence[str]) -> set[str]:
         """Return the WhatsApp ids that match no stored message and no send."""
         ...

@@ -29,6 +29,11 @@ class ToolResponse:
     body: bytes = b""
     milliseconds: int = 0
 
+    @property
+    def is_outage(self) -> bool:
+        """Whether the endpoint is down. A 4xx may be its answer to the customer's question."""
+        return self.failure is not None and (self.status is None or self.status >= 500)
+
 
 class ToolEndpoints(Protocol):
     def rejection_reason(self, url: str) -> str | None:

@@ -1,7 +1,7 @@
 """Ports for storing and probing the health of a shop's models."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.model_health import ModelDescription, ModelHealth
@@ -21,6 +21,10 @@ class ModelHealthStore(Protocol):
 
     async def waiting_chats(self, only: ConversationId | None = None) -> list[ConversationId]:
         """Return the chats that a model's fault left to staff and no member took, oldest first."""
+        ...
+
+    async def delayed_chats(self) -> list[ConversationId]:
+        """Return the AI's chats whose turn waits to try the model again."""
         ...
 
     async def reopen_messages(self, conversation_id: ConversationId, *, since: datetime) -> None:
@@ -44,6 +48,10 @@ class ShopModels(Protocol):
     """A shop's model configurations, by name."""
 
     async def describe(self, tenant_id: TenantId, name: str) -> ModelDescription: ...
+
+    async def ask_retirement(self, tenant_id: TenantId, name: str) -> date | None:
+        """Ask the provider for the model's last day. Raises a `DomainError` without an answer."""
+        ...
 
     async def probe(self, tenant_id: TenantId, name: str) -> ProbeResult:
         """Send the model one short prompt."""

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from decimal import Decimal
 from enum import StrEnum
 from typing import Final, NamedTuple, Protocol
 from uuid import UUID
@@ -34,6 +35,8 @@ class Metric(StrEnum):
     """The change in unapplied money: minor units, by currency."""
     ORDER_TOTALS = "order_totals"
     """Minor units of paid orders, by currency."""
+    OPENING_BALANCES = "opening_balances"
+    """The part of `UNAPPLIED` that paid opening balances."""
     KEPT_DEPOSITS = "kept_deposits"
     """Minor units that stayed on cancelled orders, by currency."""
     WRITE_OFFS = "write_offs"
@@ -117,7 +120,7 @@ class DayTotal(NamedTuple):
 class AxisTotal(NamedTuple):
     axis: str
     value: str
-    units: int
+    units: Decimal
     sales: int
 
 
@@ -233,6 +236,18 @@ class ReportTotals(Protocol):
         keys: Sequence[str] | None = None,
     ) -> dict[str, int]:
         """Sum a metric over a period for each key, or for ``keys`` only. Largest first."""
+        ...
+
+    async def units_by_key(
+        self,
+        tenant_id: TenantId,
+        metric: Metric,
+        period: Period,
+        *,
+        limit: int,
+        keys: Sequence[str] | None = None,
+    ) -> dict[str, Decimal]:
+        """Do as `by_key` for sold or returned goods, in whole units instead of steps."""
         ...
 
     async def by_axis(

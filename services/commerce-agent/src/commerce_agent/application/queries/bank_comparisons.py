@@ -1,13 +1,14 @@
 """Read model that compares a bank account's lines and balance with the books."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from decimal import Decimal
 from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.application.ports.cash_book import Balances
+from commerce_agent.application.queries.bank_line_queries import BankLineFilter
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import MoneyAccount
@@ -29,6 +30,9 @@ class ComparedDays:
     first_day: date
     start: datetime
     until: datetime
+    """Where the balances are compared."""
+    checked_until: datetime
+    """Where the lines end. It is after `until` if the newest have no balance."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,12 +74,41 @@ class BankComparison:
     bank_balance: Decimal | None = None
     """``None`` if no line came with one."""
     unexplained_lines: Subtotal = Subtotal()
+    private_lines: Subtotal = Subtotal()
+    """Those of `unexplained_lines` that are not the shop's."""
     later_lines: Subtotal = Subtotal()
-    """Unexplained lines that the bank's balance does not include: newer or hand-entered ones."""
+    """Open lines that the bank's balance does not include: newer or hand-entered ones."""
     missing_entries: Subtotal = Subtotal()
+    missing_receipts: Subtotal = Subtotal()
+    """Customers' transfers within `days` that no line shows, also those that name no account."""
+    later_receipts: Subtotal = Subtotal()
+    """Such transfers after `days`, which the bank cannot have shown yet."""
     difference: Difference | None = None
     proposed_opening_balance: int | None = None
     """The balance at ``days.start`` that leaves no remainder, if ours is another."""
+
+    @property
+    def open_lines(self) -> Subtotal:
+        """The lines in the bank's balance that are neither explained nor private."""
+        return Subtotal(
+            self.unexplained_lines.count - self.private_lines.count,
+            self.unexplained_lines.amount - self.private_lines.amount,
+        )
+
+    @property
+    def open_lines_filter(self) -> BankLineFilter:
+        """Selects `open_lines` and `later_lines`."""
+        first_day = self.days.first_day if self.days else None
+        return BankLineFilter(
+            account_id=self.account.id, is_explained=False, is_private=False, first_day=first_day
+        )
+
+    @property
+    def matches(self) -> bool:
+        """True if the books and the bank differ only by sen and private lines."""
+        if self.difference is None or self.open_lines.count or self.missing_entries.count:
+            return False
+        return replace(self.difference, unexplained_lines=Decimal(0)).is_only_rounding
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,10 +144,20 @@ class BankComparisonQueries(Protocol):
         """List unlinked entries that can be all or a part of a line, the likeliest first."""
         ...
 
+    async def missing_receipts(
+        self, tenant_id: TenantId, account_id: MoneyAccountId, *, limit: int
+    ) -> Sequence[RecordedEntry]:
+        """List the newest of `BankComparison.missing_receipts`. Raises `MoneyAccountNotFound`."""
+        ...
+
     async def counterparts(
         self, tenant_id: TenantId, line_ids: Collection[UUID]
     ) -> Mapping[UUID, MoneyAccountId]:
         """Return, by line, the only other account that has its opposite at about its time."""
+        ...
+
+    async def has_parcels_on_the_road(self, tenant_id: TenantId) -> bool:
+        """Check for shipped COD parcels that nobody has marked as delivered."""
         ...
 
     async def paid_orders(

@@ -6,7 +6,7 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.bank_line import BankLine
+from commerce_agent.domain.entities.bank_line import BankLine, LineOrigin
 from shared.kernel.ids import TenantId
 
 
@@ -16,7 +16,9 @@ class BankLineFilter:
 
     account_id: UUID | None = None
     is_explained: bool | None = None
+    is_private: bool | None = None
     is_credit: bool | None = None
+    origin: LineOrigin | None = None
     amount: int | None = None
     """Signed, and rounded as the books count it."""
     first_day: date | None = None

@@ -36,6 +36,7 @@ class ChannelRow:
     problem_detail: str | None = None
     problem_until: datetime | None = None
     unable_to_send_since: datetime | None = None
+    heard_until: datetime | None = None
     ai_mode: str | None = None
     allows_demo_model: bool = False
     awaits_private_contacts: bool = False

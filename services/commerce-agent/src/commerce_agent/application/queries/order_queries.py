@@ -63,6 +63,7 @@ class OrderFilter:
     `OrderStatus.PAID` then also matches credit orders that wait to be prepared.
     """
     placed_before: datetime | None = None
+    include_opening_balances: bool = True
 
     def __post_init__(self) -> None:
         if self.first_day and self.last_day and self.first_day > self.last_day:

@@ -1,5 +1,6 @@
 """Read models of the catalogue for the console, the REST API and agent tools."""
 
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -8,6 +9,7 @@ from typing import Protocol
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.catalogue.price_list import CustomerPrices
 from commerce_agent.domain.entities.catalogue.variant import awaits_price
+from commerce_agent.domain.services.catalogue.stock_use import content_of
 from commerce_agent.domain.value_objects.catalogue.axes import Axis, image_of
 from commerce_agent.domain.value_objects.catalogue.options import OptionGroup
 from commerce_agent.domain.value_objects.catalogue.prices import (
@@ -18,6 +20,8 @@ from commerce_agent.domain.value_objects.catalogue.prices import (
     offer,
 )
 from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
+from commerce_agent.domain.value_objects.catalogue.stock import Stocked
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Pack, Unit
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.ids import TenantId
@@ -25,7 +29,7 @@ from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class VariantRow:
+class VariantRow(Stocked):
     """A variant as customers and the model may see it, so without its cost."""
 
     id: VariantId
@@ -34,7 +38,7 @@ class VariantRow:
     price: Money
     """The regular price. Quote `offer` instead."""
     stock: int
-    """The available quantity: on hand less reserved."""
+    """The available quantity: on hand less reserved, or the full packs that its base makes."""
     on_hand: int
     reserved: int
     attributes: Mapping[str, str]
@@ -44,16 +48,23 @@ class VariantRow:
     low_stock_at: int | None = None
     quantity_prices: tuple[QuantityPrice, ...] = ()
     sale: SalePrice | None = None
+    unit: Unit = NO_UNIT
+    pack: Pack | None = None
+    pack_unit: Unit = NO_UNIT
+    """The unit whose steps a pack's count is in."""
+    not_counted: bool = False
+    sold_out_today: bool = False
     customer: CustomerPrices | None = None
     """The price list of the customer for whom this row was read."""
 
     @property
-    def awaits_price(self) -> bool:
-        return awaits_price(self.price, active=self.active)
+    def whole_price(self) -> Money:
+        """The regular price of a whole unit."""
+        return self.unit.whole_price(self.price)
 
     @property
-    def in_stock(self) -> bool:
-        return not self.track_stock or self.stock > 0
+    def awaits_price(self) -> bool:
+        return awaits_price(self.price, active=self.active)
 
     def offer(self, quantity: int = 1) -> Offer:
         """Return the customer's offer for one unit, in an order of that many of the product."""
@@ -63,6 +74,11 @@ class VariantRow:
     def current_price(self) -> Money:
         """The price of a single unit today."""
         return self.offer().price
+
+    @property
+    def current_whole_price(self) -> Money:
+        """The current price of a whole unit, by which variants compare."""
+        return self.unit.whole_price(self.current_price)
 
     @property
     def lower_prices(self) -> tuple[QuantityPrice, ...]:
@@ -92,10 +108,27 @@ class ProductRow:
     lead_days: int = 0
     min_quantity: int = 1
 
+    @property
+    def base_units(self) -> dict[str, Unit]:
+        """As `Product.base_units`, also for a pack's base that is left out as off sale."""
+        return {
+            content_of(variant).sku: variant.pack_unit if variant.pack else variant.unit
+            for variant in self.variants
+        }
+
     def offers(self, quantity: int = 1) -> list[Offer]:
         """Return the offer of each variant, the cheapest first."""
         offers = (variant.offer(quantity) for variant in self.variants)
         return sorted(offers, key=lambda each: each.price.amount)
+
+    def stock_by_unit(self, variants: Sequence[VariantRow]) -> dict[Unit, int]:
+        """Add up the counted stock from which these variants sell, so a pack's only once."""
+        skus = {content_of(variant).sku for variant in variants}
+        stock: Counter[Unit] = Counter()
+        for variant in self.variants:
+            if variant.track_stock and variant.sku in skus:
+                stock[variant.unit] += variant.stock
+        return stock
 
     def priced_for(self, customer: CustomerPrices) -> "ProductRow":
         """Return the product with the offers that a customer gets."""
@@ -140,6 +173,10 @@ class ProductQueries(Protocol):
 
     async def has_made_to_order(self, tenant_id: TenantId) -> bool:
         """Check whether a product that is for sale has a lead time."""
+        ...
+
+    async def has_units_or_uncounted(self, tenant_id: TenantId) -> bool:
+        """Check whether any variant has a unit, is a pack or is not counted."""
         ...
 
     async def list(

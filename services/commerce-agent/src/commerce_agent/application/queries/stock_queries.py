@@ -7,7 +7,8 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, Shelf
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, Shelf, StockMode
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -28,6 +29,8 @@ class StockLevel:
     """The variant's own limit."""
     is_low: bool
     cost: Money | None
+    stock_mode: StockMode = StockMode.COUNTED
+    unit: Unit = NO_UNIT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,6 +46,7 @@ class StockMovement:
     on_hand_after: int
     available_after: int
     order_id: OrderId | None
+    """On a count, the order whose sale corrected it."""
     order_number: str | None
     actor: str
     """The name of a member or an API key; empty for a customer or the platform."""
@@ -54,6 +58,7 @@ class StockMovement:
     """The units that this count has recorded as lost, or negative, as found."""
     unexplained: int = 0
     """The units that it could still record so."""
+    unit: Unit = NO_UNIT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -64,6 +69,7 @@ class UnexplainedCount:
     variant_name: str
     units: int
     """Those that are missing, or negative, those that may be lost ones."""
+    unit: Unit = NO_UNIT
 
 
 class StockQueries(Protocol):

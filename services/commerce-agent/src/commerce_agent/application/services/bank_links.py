@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
+from commerce_agent.application.tasks import qris_settlement_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.bank_line import BankLine, LineLink, LinkKind
 from commerce_agent.domain.entities.expense import Expense
@@ -20,12 +21,15 @@ from commerce_agent.domain.services.bank_lines.matching import (
     MATCHER,
     MAX_GAP,
     RecordedEntry,
+    is_round,
     pair_with_entries,
 )
+from commerce_agent.domain.services.bank_lines.qris_settlements import BOOKED_WITHIN
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 
 _REPEATED_WITHIN: Final = timedelta(days=7)
+_PART_REPEATED_WITHIN: Final = timedelta(hours=3)
 
 
 async def find_line(
@@ -35,10 +39,16 @@ async def find_line(
     *,
     account_id: UUID | None,
     paid_at: datetime | None,
+    placed_at: datetime | None = None,
 ) -> BankLine | None:
-    """Lock and return the unexplained line of money that is being recorded now."""
+    """Lock and return the unexplained line of money that is being recorded now.
+
+    ``placed_at`` is the time of a receipt's order.
+    """
     now = await uow.now()
-    entry = RecordedEntry(ids=(), kind=kind, amount=amount, at=paid_at or now, recorded_at=now)
+    entry = RecordedEntry(
+        ids=(), kind=kind, amount=amount, at=paid_at or now, recorded_at=now, placed_at=placed_at
+    )
     day = entry.at.date()
     margin = MAX_GAP + timedelta(days=1)
     lines = await uow.bank_lines.unexplained(
@@ -57,6 +67,8 @@ async def find_transfer(
     account_name: str,
     paid_at: datetime | None,
     kind: LinkKind = LinkKind.RECEIPT,
+    *,
+    placed_at: datetime | None = None,
 ) -> BankLine | None:
     """Do as `find_line`, by an account's name. A transfer that names none may be in any."""
     if not account_name and method != ManualMethod.BANK_TRANSFER:
@@ -65,7 +77,9 @@ async def find_transfer(
     if account_name and account is None:
         return None
     account_id = account.id if account else None
-    return await find_line(uow, kind, amount, account_id=account_id, paid_at=paid_at)
+    return await find_line(
+        uow, kind, amount, account_id=account_id, paid_at=paid_at, placed_at=placed_at
+    )
 
 
 async def link_entry(uow: UnitOfWork, entry: AccountEntry) -> None:
@@ -122,21 +136,29 @@ async def account_name_of(uow: UnitOfWork, line: BankLine) -> str:
 
 
 async def confirmed_receipts(uow: UnitOfWork, order: Order) -> list[Payment]:
-    """Return the receipts by which lines have lately paid an order by themselves."""
+    """Return the receipts lately booked from lines, which a proof or staff may report again.
+
+    A round part payment counts only briefly, because the next one may equal it.
+    """
     if not order.paid:
         return []
-    return [
-        receipt
-        for receipt in await uow.payments.receipts_of(order.id)
-        if receipt.recorded_by == MATCHER
-        and receipt.created_at > await uow.now() - _REPEATED_WITHIN
-        and await uow.bank_lines.find_by_entry(receipt.id) is not None
-    ]
+    now = await uow.now()
+    confirmed = []
+    for receipt in await uow.payments.receipts_of(order.id):
+        is_part = receipt.recorded_by != MATCHER and not order.status.is_paid
+        may_recur = is_part and is_round(receipt.balance.captured, order.currency)
+        within = _PART_REPEATED_WITHIN if may_recur else _REPEATED_WITHIN
+        if receipt.created_at > now - within and await _is_booked_from_line(uow, receipt):
+            confirmed.append(receipt)
+    return confirmed
 
 
 async def is_confirmed_by_bank(uow: UnitOfWork, order: Order, amount: int) -> bool:
     """Check whether a line of this amount has lately paid the order by itself."""
-    return any(each.balance.captured == amount for each in await confirmed_receipts(uow, order))
+    return any(
+        receipt.recorded_by == MATCHER and receipt.balance.captured == amount
+        for receipt in await confirmed_receipts(uow, order)
+    )
 
 
 async def release_entry(uow: UnitOfWork, entry_id: UUID) -> None:
@@ -146,19 +168,46 @@ async def release_entry(uow: UnitOfWork, entry_id: UUID) -> None:
         line.release()
 
 
-async def follow_correction(uow: UnitOfWork, wrong: Payment, right: Payment) -> None:
-    """Move a corrected receipt's link to the new one, unless that is of another account."""
+async def follow_correction(
+    uow: UnitOfWork, wrong: Payment, right: Payment, *, is_same_amount: bool
+) -> None:
+    """Move a corrected receipt's link to the new one, unless its account or amount differs."""
     line = await uow.bank_lines.find_by_entry(wrong.id)
     if line is not None:
         account = await _bank_named(uow, right.paid_into)
         is_unnamed = right.method == ManualMethod.BANK_TRANSFER and not right.paid_into
-        if is_unnamed or (account and account.id == line.account_id):
+        is_same_account = is_unnamed or (account and account.id == line.account_id)
+        if is_same_account and is_same_amount:
             line.follow_correction(wrong.id, right.id)
             return
         line.release()
     amount = right.balance.captured
-    if other := await find_transfer(uow, amount, right.method, right.paid_into, right.paid_at):
+    order = await uow.orders.get(right.order_id)
+    other = await find_transfer(
+        uow, amount, right.method, right.paid_into, right.paid_at, placed_at=order.confirmed_at
+    )
+    if other is not None:
         await link_receipts(uow, other, [right])
+
+
+async def _is_booked_from_line(uow: UnitOfWork, receipt: Payment) -> bool:
+    line = await uow.bank_lines.find_by_entry(receipt.id)
+    links = line.links if line else ()
+    return any(link.is_booked and link.entry_id == receipt.id for link in links)
+
+
+async def retry_settlements(uow: UnitOfWork) -> None:
+    """Have the open settlements tried again, because a new receipt may complete one."""
+    if await open_settlements(uow):
+        await uow.tx.enqueue(qris_settlement_task())
+
+
+async def open_settlements(uow: UnitOfWork) -> list[UUID]:
+    """Return the ids of the QRIS settlements that may still book themselves."""
+    tenant = await uow.tenants.get(uow.tx.tenant_id)
+    if not tenant.payment_settings.wider_matching:
+        return []
+    return await uow.qris_settlements.unexplained(since=await uow.now() - BOOKED_WITHIN)
 
 
 async def _bank_named(uow: UnitOfWork, name: str) -> MoneyAccount | None:

@@ -5,7 +5,11 @@ from dataclasses import dataclass
 from types import EllipsisType
 from typing import Literal
 
-from commerce_agent.application.services.variants import VariantChange, reject_ended_sales
+from commerce_agent.application.services.variants import (
+    VariantChange,
+    end_of_today,
+    reject_ended_sales,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, SkuTaken
 from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
@@ -14,7 +18,8 @@ from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.catalogue.options import OptionGroup
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, SalePrice
-from commerce_agent.domain.value_objects.catalogue.stock import CountReason, StockCause
+from commerce_agent.domain.value_objects.catalogue.stock import CountReason, StockCause, StockMode
+from commerce_agent.domain.value_objects.catalogue.units import BadUnit, Pack, Unit
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.clock import Clock
@@ -222,11 +227,15 @@ class ProductService:
         expected_version: int | None = None,
         weight_grams: int | None = None,
         track_stock: bool | None = None,
+        stock_mode: StockMode | None = None,
+        sold_out_today: bool | None = None,
         quantity_prices: Sequence[QuantityPrice] | None = None,
         low_stock_at: int | EllipsisType | None = ...,
         cost: Money | EllipsisType | None = ...,
         sale: SalePrice | EllipsisType | None = ...,
+        pack: Pack | EllipsisType | None = ...,
         stock_reason: CountReason = CountReason.CORRECTION,
+        unit: Unit | None = None,
     ) -> Product:
         """Update a variant atomically, as a `VariantChange` does.
 
@@ -240,6 +249,8 @@ class ProductService:
         async with self.uow(tenant_id) as uow:
             product = await _get_at_version(uow, product_id, expected_version)
             variant = product.variant(variant_id)
+            if unit and unit.steps != variant.unit.steps:
+                raise BadUnit("a variant's steps cannot change: add a new variant instead")
             if attribute_changes:
                 merged = {**variant.attributes, **attribute_changes}
                 attributes = {key: value for key, value in merged.items() if value is not None}
@@ -252,13 +263,19 @@ class ProductService:
                 active=active,
                 weight_grams=weight_grams,
                 track_stock=track_stock,
+                stock_mode=stock_mode,
                 quantity_prices=quantity_prices,
                 low_stock_at=low_stock_at,
                 cost=cost,
+                pack=pack,
                 sale=sale,
+                unit_name=unit.name if unit else None,
             )
             await reject_ended_sales(uow, [sale])
             change.apply_to(product, variant, at=self.now())
+            if sold_out_today is not None:
+                until = await end_of_today(uow) if sold_out_today else None
+                product.set_sold_out(variant_id, until, at=self.now())
             uow.products.explain_stock(StockCause(reason=stock_reason))
             await uow.commit()
         return product
@@ -289,7 +306,8 @@ class ProductService:
             raise BadProduct("stock must not be negative")
         async with self.uow(tenant_id) as uow:
             product = await uow.products.get(product_id)
-            counted = [each for each in product.variants if each.track_stock] or product.variants
+            bases = [variant for variant in product.variants if not variant.pack]
+            counted = [variant for variant in bases if variant.track_stock] or bases
             chosen = counted if variant_id is None else [product.variant(variant_id)]
             for variant in chosen:
                 variant.require_tracked()

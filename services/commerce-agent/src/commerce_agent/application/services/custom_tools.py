@@ -26,6 +26,13 @@ from commerce_agent.domain.value_objects.custom_tool import (
     ToolDefinition,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId
+from shared.health.service_calls import (
+    UNWATCHED,
+    OutsideService,
+    ServiceCall,
+    ServiceWatch,
+    cause_of_status,
+)
 from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
 from shared.security.addresses import is_plain_url
@@ -157,6 +164,7 @@ class CustomToolCaller:
     uow: UnitOfWorkFactory
     keys: KeyRing
     endpoints: ToolEndpoints
+    watch: ServiceWatch = UNWATCHED
 
     async def call(
         self,
@@ -185,7 +193,15 @@ class CustomToolCaller:
             "conversation_id": str(key.conversation_id),
             "customer": {"id": str(customer.id), "phone": customer.phone, "language": language},
         }
-        return await self._post(tenant, tool, arguments, context, call_id=call_id, at=now)
+        response = await self._post(tenant, tool, arguments, context, call_id=call_id, at=now)
+
+        name = tool.definition.name
+        call = ServiceCall(tenant.id, OutsideService.CUSTOM_TOOL, subject_id=tool.id, name=name)
+        if response.is_outage:
+            await self.watch.record(call, cause_of_status(response.status))
+        else:
+            await self.watch.clear(call)
+        return response
 
     async def try_out(
         self, tenant_id: TenantId, tool_id: UUID, arguments: Mapping[str, Any]

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
+from math import ceil
 from typing import Any, Final, TypeVar
 
 import structlog
@@ -20,9 +21,15 @@ from commerce_agent.application.ports.delivery import (
 from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.services.order_terms import Item, todays_subtotal
 from commerce_agent.application.services.tickets.opening import open_ticket
+from commerce_agent.application.services.watched_couriers import (
+    WatchedBookings,
+    WatchedCouriers,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.order import Order, OrderIncomplete, RecapOutdated
+from commerce_agent.domain.entities.orders.line import OrderLine
+from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.ticket import TicketDraft
 from commerce_agent.domain.services.delivery.couriers import (
@@ -62,6 +69,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
+from shared.health.service_calls import UNWATCHED, OutsideService, ServiceCall, ServiceWatch
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -76,6 +84,7 @@ class DeliverySettings:
     uow: UnitOfWorkFactory
     keys: KeyRing
     gateways: CourierGateways
+    watch: ServiceWatch = UNWATCHED
 
     async def get(self, tenant_id: TenantId) -> DeliveryRules:
         return (await self._tenant(tenant_id)).delivery
@@ -150,21 +159,25 @@ class DeliverySettings:
         )
         await gateway.rates(trial, account.couriers)
         await self.change(tenant_id, lambda rules: replace(rules, account=account))
+        await self.watch.clear(ServiceCall(tenant_id, OutsideService.COURIERS))
         return account
 
     async def disconnect(self, tenant_id: TenantId) -> None:
         await self.change(tenant_id, lambda rules: replace(rules, account=None))
+        await self.watch.clear(ServiceCall(tenant_id, OutsideService.COURIERS))
 
     def gateway(self, tenant: Tenant, account: CourierAccount) -> CourierGateway:
         """Open the gateway for the tenant's account. Raises `CouriersUnavailable`."""
-        return self.gateways.open(account.provider, self._key(tenant))
+        gateway = self.gateways.open(account.provider, self._key(tenant))
+        return WatchedCouriers(gateway, self.watch, ServiceCall(tenant.id, OutsideService.COURIERS))
 
     def bookings(self, tenant: Tenant, account: CourierAccount) -> CourierBookings:
         """Open the account's bookings. Raises `CouriersUnavailable` and `BookingNotSetUp`."""
-        gateway = self.gateway(tenant, account)
+        gateway = self.gateways.open(account.provider, self._key(tenant))
         if not isinstance(gateway, CourierBookings):
             raise BookingNotSetUp
-        return gateway
+        call = ServiceCall(tenant.id, OutsideService.COURIERS, is_minor=True)
+        return WatchedBookings(gateway, self.watch, call)
 
     def has_test_key(self, tenant: Tenant) -> bool:
         """Check for a key with which Biteship confirms bookings and sends no courier."""
@@ -255,17 +268,13 @@ async def require_current_delivery(uow: UnitOfWork, order: Order, *, at: datetim
 async def weigh(uow: UnitOfWork, items: Iterable[Item]) -> int:
     """Return the weight of some items in grams, as the catalogue has it now."""
     default = (await uow.tenants.get(uow.tx.tenant_id)).delivery.default_grams
-    grams = 0
-    for item in with_weight(tuple(items)):
-        own = 0 if item.is_custom else (await _variant(uow, item)).weight_grams
-        grams += (own or default) * item.quantity
-    return grams
+    return sum([await _weigh_item(uow, item, default) for item in with_weight(tuple(items))])
 
 
 async def has_weights(uow: UnitOfWork, items: Sequence[Item]) -> bool:
     """Check that `weigh` needs no default weight for these items."""
     goods = with_weight(items)
-    return all([not e.is_custom and (await _variant(uow, e)).weight_grams for e in goods])
+    return all([await _weigh_item(uow, item, default=0) for item in goods])
 
 
 def with_weight(items: Sequence[ItemT]) -> Sequence[ItemT]:
@@ -273,8 +282,23 @@ def with_weight(items: Sequence[ItemT]) -> Sequence[ItemT]:
     return [each for each in items if not each.is_custom] or items
 
 
-async def _variant(uow: UnitOfWork, item: Item) -> Variant:
-    return (await uow.products.get(item.product_id)).variant(item.variant_id)
+async def _weigh_item(uow: UnitOfWork, item: Item, default: int) -> int:
+    if item.is_custom:
+        return default * item.quantity
+    product = await uow.products.get(item.product_id)
+    variant = product.variant(item.variant_id)
+    if isinstance(item, OrderLine) and item.pack:
+        variant = replace(variant, pack=item.pack)
+    return _grams(product, variant, item.quantity, default)
+
+
+def _grams(product: Product, variant: Variant, steps: int, default: int) -> int:
+    """Use the variant's own weight, or else its content's, its unit's or the shop's default."""
+    if variant.weight_grams:
+        return variant.weight_grams * steps
+    if pack := variant.pack:
+        return _grams(product, product.base_of(variant), pack.count * steps, default)
+    return ceil((variant.unit.grams or default) * variant.unit.to_units(steps))
 
 
 log = structlog.get_logger()

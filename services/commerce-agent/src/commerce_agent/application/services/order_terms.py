@@ -1,6 +1,5 @@
 """Reads today's prices and a placed order's terms, in the caller's transaction."""
 
-from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Protocol
@@ -8,7 +7,7 @@ from typing import Protocol
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.services.catalogue.line_prices import LowerPrices
+from commerce_agent.domain.services.catalogue.line_prices import LowerPrices, Quantities
 from commerce_agent.domain.services.catalogue.option_choice import (
     OptionRequest,
     UnknownOption,
@@ -68,23 +67,26 @@ async def todays_subtotal(
         variant_ids = [item.variant_id for item in listed]
         customer = await uow.price_lists.prices_for(customer_id, variant_ids)
 
-    units: Counter[ProductId] = Counter()
+    quantities = Quantities()
     for item in listed:
-        units[item.product_id] += item.quantity
+        product = await uow.products.get(item.product_id)
+        quantities.add(product.id, product.variant(item.variant_id).unit, item.quantity)
 
     custom = (item for item in items if item.is_custom)
     subtotal = sum(item.unit_price.amount * item.quantity for item in custom if item.unit_price)
     for item in listed:
         product = await uow.products.get(item.product_id)
-        offered = offer(product.variant(item.variant_id), customer, units[product.id])
+        variant = product.variant(item.variant_id)
+        offered = offer(variant, customer, quantities.steps(product.id, variant.unit))
         subtotal += (offered.price.amount + _surcharge(product, item)) * item.quantity
     return subtotal
 
 
 def _surcharge(product: Product, item: Item) -> int:
-    requests = [OptionRequest(option.choice, option.group) for option in item.options]
+    requests = [OptionRequest(option.choice, option.group, option.count) for option in item.options]
+    steps = product.variant(item.variant_id).unit.steps
     try:
-        return least_surcharge(product.option_groups, requests)
+        return least_surcharge(product.option_groups, requests, steps=steps)
     except UnknownOption:
         if isinstance(item, OrderLine):  # a basket keeps a withdrawn option until its recap
             return item.surcharge.amount

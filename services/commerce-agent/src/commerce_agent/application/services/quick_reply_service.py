@@ -123,8 +123,9 @@ class QuickReplyService:
         *,
         staff: str,
         conversation_id: ConversationId | None = None,
+        anywhere: bool = False,
     ) -> ExpandedReply:
-        """Preview a message with its shortcut expanded.
+        """Preview a message with its leading shortcut expanded, or with ``anywhere`` every one.
 
         Raises:
             ConversationNotFound: there is no such conversation.
@@ -134,7 +135,7 @@ class QuickReplyService:
             if conversation_id is not None:
                 customer = (await uow.conversations.get(conversation_id)).customer_id
                 links = TicketLinks(conversation_id=conversation_id, customer_id=customer)
-            return await expand(uow, text, links, staff=staff)
+            return await expand(uow, text, links, staff=staff, anywhere=anywhere)
 
     async def suggest(
         self, tenant_id: TenantId, *, heard: str, typed: str = ""

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.order_terms import terms_of, todays_sheet
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order, OrderLine
@@ -14,6 +15,7 @@ from commerce_agent.domain.entities.order_return import (
     ReturnAmounts,
     ReturnLine,
     ReturnReason,
+    WantedItem,
 )
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet
 from commerce_agent.domain.services.delivery.schedule import opening_hours
@@ -21,6 +23,7 @@ from commerce_agent.domain.services.orders.exchanges import (
     ExchangePrices,
     price_return,
     require_for_sale,
+    require_same_steps,
     wanted_item,
 )
 from commerce_agent.domain.services.orders.terms import ready_day
@@ -28,6 +31,7 @@ from commerce_agent.domain.services.returns import returnable
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
 from commerce_agent.domain.value_objects.text import paragraph
 from shared.kernel import limits
+from shared.kernel.errors import Detail
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -58,13 +62,15 @@ async def request_lines(
         if item.wanted_variant_id is not None:
             _require_exchangeable(line)
             product = await uow.products.get(item.wanted_product_id or line.product_id)
-            wanted = wanted_item(product, item.wanted_variant_id)
+            require_same_steps(line, product, item.wanted_variant_id)
+            wanted = _as_sold(order, wanted_item(product, item.wanted_variant_id))
         lines[line.id] = ReturnLine(
             line_id=line.id,
             product_id=line.product_id,
             variant_id=line.variant_id,
             name=line.name,
             quantity=item.quantity,
+            unit=line.unit,
             reason=item.reason,
             note=paragraph(item.note, field="note", longest=limits.RETURN_NOTE),
             wanted=wanted,
@@ -96,7 +102,8 @@ async def repriced_lines(
             product = await uow.products.get(each.product_id)
             if each.wanted and all(variant.id != variant_id for variant in product.variants):
                 product = await uow.products.get(each.wanted.product_id)
-            wanted = wanted_item(product, variant_id)
+            require_same_steps(order.line(each.line_id), product, variant_id)
+            wanted = _as_sold(order, wanted_item(product, variant_id))
         if price is not None:
             if wanted is None or price < 0:
                 raise BadReturn("A price needs a replacement item, and cannot be negative.")
@@ -110,6 +117,12 @@ async def require_on_sale(uow: UnitOfWork, order: Order, lines: Sequence[ReturnL
         if each.wanted:
             product = await uow.products.get(each.wanted.product_id)
             require_for_sale(order.line(each.line_id), product, each.wanted.variant_id)
+            variant = product.variant(each.wanted.variant_id)
+            if variant.sold_out_today:
+                text = Detail("%(name)s is sold out today", name=product.name)
+                raise OutOfStock(
+                    text, unit=variant.unit, sku=variant.sku, wanted=each.quantity, available=0
+                )
 
 
 async def exchange_sheet(
@@ -140,6 +153,11 @@ async def price_lines(
         hours = opening_hours(tenant.business_hours, tenant.profile.hours)
         draft.plan_ready_day(ready_day(draft, prices.products, hours, at=at))
     return replace(amounts, deducted=min(amounts.credit, order.customer_due.amount)), draft
+
+
+def _as_sold(order: Order, wanted: WantedItem) -> WantedItem:
+    """Give a pack the count for which the order keeps its price."""
+    return replace(wanted, pack=order.priced_packs.get(wanted.variant_id, wanted.pack))
 
 
 def _require_exchangeable(line: OrderLine) -> None:

@@ -1,21 +1,29 @@
-"""Goods received, lost or sold elsewhere, and the shop's low-stock limit."""
+"""Goods received, lost or sold elsewhere, goods sold out today, and the shop's stock settings."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from uuid import UUID
 
 from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.services.variants import end_of_today
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.errors import VariantNotFound
-from commerce_agent.domain.entities.catalogue.variant import validate_price, validate_stock
+from commerce_agent.domain.entities.catalogue.variant import Variant, validate_price, validate_stock
+from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.average_cost import average_cost
-from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
+from commerce_agent.domain.services.catalogue.stock_use import content_of
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause, StockMode
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Conflict, Detail, Invalid
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Money, divide_half_up
+
+_BATCH_SIZE = 200
 
 
 class BadGoodsReceipt(Invalid):
@@ -33,7 +41,65 @@ class ReceivedGoods:
     sku: str
     quantity: int
     cost: Money | None = None
-    """Of one unit. It enters the variant's average cost."""
+    """Of one step or pack. It enters the average cost of the stock."""
+
+
+@dataclass(slots=True)
+class _StockChange:
+    """The steps that a receipt adds to one count, from loose units and packs together."""
+
+    product: Product
+    variant: Variant
+    steps: int = 0
+    costed_steps: int = 0
+    value: int = 0
+    """The cost of all ``costed_steps``, in minor units."""
+
+    @property
+    def cost(self) -> Money | None:
+        if not self.costed_steps:
+            return None
+        return Money(divide_half_up(self.value, self.costed_steps), self.variant.price.currency)
+
+    def apply(self, *, at: datetime) -> None:
+        variant = self.variant
+        left = variant.stock
+        if variant.track_stock and left + self.steps < 0:
+            name = f"{self.product.name} {variant.name}".strip()
+            text = Detail(
+                "%(name)s has only %(count)s available", name=name, count=variant.unit.detail(left)
+            )
+            raise OutOfStock(
+                text, unit=variant.unit, sku=variant.sku, wanted=-self.steps, available=left
+            )
+        self.product.set_stock(variant.id, variant.on_hand + self.steps, at=at)
+
+        if (cost := self.cost) is not None:
+            before = None if variant.cost is None else variant.cost.amount
+            average = average_cost(left, before, added=self.steps, added_cost=cost.amount)
+            self.product.change_variant(variant.id, cost=replace(cost, amount=average), at=at)
+
+
+def _changes(
+    products: Sequence[Product], goods: Sequence[ReceivedGoods], sign: int
+) -> list[_StockChange]:
+    by_sku = {
+        variant.sku: _StockChange(product, variant)
+        for product in products
+        for variant in product.variants
+    }
+    for item in goods:
+        if item.sku not in by_sku:
+            raise VariantNotFound(Detail("no variant has the SKU %(sku)s", sku=item.sku))
+
+        content = content_of(by_sku[item.sku].variant)
+        change = by_sku[content.sku]
+        change.steps += sign * item.quantity * content.count
+        if item.cost is not None:
+            cost = validate_price(item.cost, change.variant.price.currency)
+            change.value += item.quantity * cost.amount
+            change.costed_steps += item.quantity * content.count
+    return [change for change in by_sku.values() if change.steps]
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,38 +135,23 @@ class StockService:
         note: str,
     ) -> None:
         sign = 1 if kind is MovementKind.RECEIVED else -1
-        lines = {each.sku: each for each in goods if each.quantity > 0}
-        if not lines or len(lines) != len(goods):
+        skus = {item.sku for item in goods if item.quantity > 0}
+        if not skus or len(skus) != len(goods):
             raise BadGoodsReceipt
         note = optional_line(note, field="note", longest=limits.STOCK_NOTE)
         async with self.uow(tenant_id) as uow:
-            products = await uow.products.find_listed(skus=lines, names=(), lock=True)
-            found = {v.sku: (p, v) for p in products for v in p.variants if v.sku in lines}
-            if unknown := sorted(lines.keys() - found.keys()):
-                raise VariantNotFound(Detail("no variant has the SKU %(sku)s", sku=unknown[0]))
+            products = await uow.products.find_listed(skus=skus, names=(), lock=True)
+            changes = _changes(products, goods, sign)
             if booked := await uow.stock.received(receipt_id):
-                if booked != {v.id: sign * lines[sku].quantity for sku, (_, v) in found.items()}:
+                if booked != {change.variant.id: change.steps for change in changes}:
                     raise GoodsReceiptBooked
                 return
-            at = self.now()
-            costs = {}
-            for sku, (product, variant) in found.items():
-                change = sign * lines[sku].quantity
-                left = variant.stock
-                if variant.track_stock and left + change < 0:
-                    name = f"{product.name} {variant.name}".strip()
-                    text = Detail("%(name)s has only %(count)s available", name=name, count=left)
-                    raise OutOfStock(text, sku=sku, wanted=-change, available=left)
-                product.set_stock(variant.id, variant.on_hand + change, at=at)
-                if (cost := lines[sku].cost) is not None:
-                    costs[variant.id] = validate_price(cost, variant.price.currency)
-                    average = average_cost(
-                        variant.stock,
-                        None if variant.cost is None else variant.cost.amount,
-                        added=lines[sku].quantity,
-                        added_cost=cost.amount,
-                    )
-                    product.change_variant(variant.id, cost=replace(cost, amount=average), at=at)
+
+            for change in changes:
+                change.apply(at=self.now())
+            costs = {
+                change.variant.id: change.cost for change in changes if change.cost is not None
+            }
             uow.products.explain_stock(StockCause(kind, note, receipt_id, costs))
             await uow.commit()
 
@@ -110,12 +161,72 @@ class StockService:
             await uow.stock.record_losses(movement_ids)
             await uow.commit()
 
-    async def low_stock_limit(self, tenant_id: TenantId) -> int | None:
+    async def set_sold_out_today(
+        self,
+        tenant_id: TenantId,
+        product_id: ProductId,
+        variant_id: VariantId | None,
+        *,
+        is_sold_out: bool,
+    ) -> None:
+        """Stop or resume today's sale of one variant, or of all that have no count.
+
+        Raises `ProductNotFound`, and as `Product.set_sold_out` does.
+        """
         async with self.uow(tenant_id) as uow:
-            return (await uow.tenants.get(tenant_id)).selling.low_stock_at
+            product = await uow.products.get(product_id)
+            uncounted = [variant for variant in product.variants if not variant.track_stock]
+            chosen = [product.variant(variant_id)] if variant_id else uncounted or product.variants
+
+            until = await end_of_today(uow) if is_sold_out else None
+            for variant in chosen:
+                product.set_sold_out(variant.id, until, at=self.now())
+            await uow.commit()
+
+    async def counts_stock(self, tenant_id: TenantId) -> bool | None:
+        """Return the shop's answer, or ``None`` to ask. A shop that has counted is not asked."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            if tenant.selling.counts_stock is None and await uow.products.has_counted_stock():
+                return True
+            return tenant.selling.counts_stock
+
+    async def set_counts_stock(self, tenant_id: TenantId, counts: bool) -> None:
+        """Store whether the console counts new products. Existing ones stay as they are."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.set_selling_rules(replace(tenant.selling, counts_stock=counts), at=self.now())
+            await uow.commit()
+
+    async def switch_counting(self, tenant_id: TenantId, *, counts: bool) -> int:
+        """Start or stop counting all goods but those made to order, and return how many products.
+
+        Stored counts stay. Each batch commits by itself, and a repeated call does the rest.
+        """
+        old = StockMode.NOT_COUNTED if counts else StockMode.COUNTED
+        new = StockMode.COUNTED if counts else StockMode.NOT_COUNTED
+        async with self.uow(tenant_id) as uow:
+            ids = await uow.products.ids_with_stock_mode(old)
+
+        for start in range(0, len(ids), _BATCH_SIZE):
+            async with self.uow(tenant_id) as uow:
+                batch = await uow.products.find_many(ids[start : start + _BATCH_SIZE], lock=True)
+                for product in batch:
+                    for variant in product.variants:
+                        if variant.stock_mode is old and not variant.pack:
+                            product.change_variant(variant.id, stock_mode=new, at=self.now())
+                await uow.commit()
+        return len(ids)
+
+    async def rules(self, tenant_id: TenantId) -> SellingRules:
+        async with self.uow(tenant_id) as uow:
+            return (await uow.tenants.get(tenant_id)).selling
+
+    async def low_stock_limit(self, tenant_id: TenantId) -> int | None:
+        return (await self.rules(tenant_id)).low_stock_at
 
     async def set_low_stock_limit(self, tenant_id: TenantId, units: int | None) -> None:
-        """Set the limit of variants that have none of their own. Raises `BadProduct`."""
+        """Set the limit, in whole units, of variants without their own. Raises `BadProduct`."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             rules = replace(tenant.selling, low_stock_at=units and validate_stock(units))

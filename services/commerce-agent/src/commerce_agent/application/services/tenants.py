@@ -138,7 +138,11 @@ class TenantService:
         """Replace the selling rules but the low-stock limit. They also apply to open baskets."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
-            rules = replace(rules, low_stock_at=tenant.selling.low_stock_at)
+            rules = replace(
+                rules,
+                low_stock_at=tenant.selling.low_stock_at,
+                counts_stock=tenant.selling.counts_stock,
+            )
             tenant.set_selling_rules(rules, at=self.now())
             await uow.commit()
         return rules

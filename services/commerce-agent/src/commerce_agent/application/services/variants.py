@@ -1,5 +1,6 @@
 """Changes to many variants at once: a product's grid, its copy, and prices and stock in bulk."""
 
+import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -10,12 +11,21 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, VariantNotFound
 from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
 from commerce_agent.domain.entities.product import Product, ProductDraft
+from commerce_agent.domain.services.catalogue.step_change import StepChange
 from commerce_agent.domain.services.imports.cells import make_sku
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.payments.deposits import start_of_day
 from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, SalePrice
-from commerce_agent.domain.value_objects.catalogue.stock import CountReason, StockCause
+from commerce_agent.domain.value_objects.catalogue.stock import (
+    CountReason,
+    MovementKind,
+    StockCause,
+    StockMode,
+)
+from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from shared.kernel import limits
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Detail
 from shared.kernel.ids import TenantId
@@ -36,24 +46,31 @@ class VariantChange:
     name: str | None = None
     attributes: Mapping[str, str] | None = None
     active: bool | None = None
+    unit_name: str | None = None
     weight_grams: int | None = None
     track_stock: bool | None = None
+    stock_mode: StockMode | None = None
     quantity_prices: Sequence[QuantityPrice] | None = None
     low_stock_at: int | EllipsisType | None = ...
     cost: Money | EllipsisType | None = ...
     sale: SalePrice | EllipsisType | None = ...
+    pack: Pack | EllipsisType | None = ...
     if_price: Money | None = None
     """Skip the change unless the variant still has this price."""
 
     def apply_to(self, product: Product, variant: Variant, *, at: datetime) -> None:
         """Raises `BadProduct`, `BadText`, `CurrencyMismatch`, `StockBelowReserved`."""
+        if self.pack is None:  # first, so that it can be given a stock and a cost
+            product.set_pack(variant.id, None, at=at)
         product.change_variant(
             variant.id,
             name=self.name,
             attributes=self.attributes,
             active=self.active,
+            unit_name=self.unit_name,
             weight_grams=self.weight_grams,
             track_stock=self.track_stock,
+            stock_mode=self.stock_mode,
             quantity_prices=self.quantity_prices,
             low_stock_at=self.low_stock_at,
             cost=self.cost,
@@ -67,6 +84,8 @@ class VariantChange:
             product.set_stock(variant.id, self.on_hand, at=at)
         if self.available is not None:
             product.set_stock(variant.id, variant.reserved + self.available, at=at)
+        if isinstance(self.pack, Pack):  # last, so that the new count is what moves to the base
+            product.set_pack(variant.id, self.pack, at=at)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -120,7 +139,7 @@ class VariantService:
     ) -> Product:
         """Replace a product's axes, and add, change and remove its variants.
 
-        A removed variant that an order or a basket holds is taken off sale instead.
+        A removed variant that an order, a basket or a pack holds is taken off sale instead.
 
         Raises:
             ProductNotFound, VersionConflict, BadAxes, and the errors of `change_many`.
@@ -131,10 +150,13 @@ class VariantService:
             at = self.now()
             ordered = await uow.products.ordered_variants(product)
             await _apply(uow, edit.changed, [product], at)
-            for variant_id in ordered.intersection(edit.removed):
+            deleted = set(edit.removed) - ordered
+            kept = [variant for variant in product.variants if variant.id not in deleted]
+            deleted -= {product.base_of(variant).id for variant in kept}
+            for variant_id in set(edit.removed) - deleted:
                 product.change_variant(variant_id, active=False, at=at)
             product.replace_variants(
-                removed=set(edit.removed) - ordered,
+                removed=deleted,
                 added=await _with_free_skus(uow, product.name, edit.added),
                 at=at,
             )
@@ -143,6 +165,48 @@ class VariantService:
             product.sort_variants()
             await uow.commit()
         return product
+
+    async def change_steps(
+        self,
+        tenant_id: TenantId,
+        product_id: ProductId,
+        changes: Sequence[VariantChange],
+        *,
+        unit: Unit,
+        old_label: str,
+        note: str,
+    ) -> None:
+        """Replace variants by new ones that are sold in the steps of ``unit``.
+
+        Each new variant has another SKU. It takes over the available stock, prices, packs and
+        back-in-stock requests, and then gets its change, whose numbers count the new steps. The
+        old one is deleted, or goes off sale if an order or a basket holds it.
+
+        Args:
+            old_label: added to the name of an old variant that stays.
+            note: the text of the entries in the stock history.
+
+        Raises:
+            BadUnit: a price or a quantity does not fit the new steps.
+            ProductNotFound, and the errors of `change_many`.
+        """
+        async with self.uow(tenant_id) as uow:
+            await uow.products.find_many([product_id], lock=True)
+            product = await uow.products.get(product_id)
+            ordered = await uow.products.ordered_variants(product)
+            by_sku = {variant.sku: variant for variant in product.variants}
+            uow.products.explain_stock(StockCause(MovementKind.REPACKED, note=note))
+            at = self.now()
+
+            for change in changes:
+                if (old := by_sku.get(change.sku)) is None:
+                    raise VariantNotFound
+                await _add_replacement(uow, product, old, change, unit.validated(), at)
+                if old.id in ordered:
+                    _retire(product, old, old_label, at)
+                else:
+                    product.replace_variants(added=(), removed=[old.id], at=at)
+            await uow.commit()
 
     async def duplicate(
         self, tenant_id: TenantId, product_id: ProductId, *, name: str, active: bool = False
@@ -158,7 +222,7 @@ class VariantService:
             draft = ProductDraft(
                 name=name,
                 active=active,
-                variants=await _with_free_skus(uow, name, drafts),
+                variants=_with_packs_of(source, await _with_free_skus(uow, name, drafts)),
                 category=source.category,
                 description=source.description,
                 images=source.images,
@@ -185,6 +249,12 @@ async def reject_ended_sales(
             raise BadProduct("the last day of a sale must not be in the past", field="last_day")
 
 
+async def end_of_today(uow: UnitOfWork) -> datetime:
+    """Return the shop's next midnight."""
+    tenant = await uow.tenants.get(uow.tx.tenant_id)
+    return start_of_day(await uow.now(), tenant.timezone, days_later=1)
+
+
 async def _apply(
     uow: UnitOfWork, changes: Sequence[VariantChange], products: Sequence[Product], at: datetime
 ) -> tuple[Variant, ...]:
@@ -207,6 +277,16 @@ async def _apply(
     return tuple(changed)
 
 
+def _with_packs_of(source: Product, copies: Sequence[VariantDraft]) -> list[VariantDraft]:
+    """Let the copy of each pack hold the copy of its base."""
+    by_sku = {variant.sku: copy for variant, copy in zip(source.variants, copies, strict=True)}
+    for variant in source.variants:
+        if variant.pack:
+            pack = replace(variant.pack, sku=by_sku[variant.pack.sku].sku)
+            by_sku[variant.sku] = replace(by_sku[variant.sku], pack=pack)
+    return list(by_sku.values())
+
+
 async def _with_free_skus(
     uow: UnitOfWork, product_name: str, drafts: Sequence[VariantDraft]
 ) -> list[VariantDraft]:
@@ -220,3 +300,48 @@ async def _with_free_skus(
             sku = make_sku(f"{product_name} {number}", draft.name)
         named[sku] = replace(draft, sku=sku)
     return list(named.values())
+
+
+async def _add_replacement(
+    uow: UnitOfWork, product: Product, old: Variant, change: VariantChange, unit: Unit, at: datetime
+) -> None:
+    """Add a variant in other steps, and give it everything that refers to the old one."""
+    conversion = StepChange(old.unit, unit)
+    kept = old if change.quantity_prices is None else replace(old, quantity_prices=())
+    sku = await _sku_for_steps(uow, old.sku, unit)
+    new = product.add_variant(replace(conversion.draft_of(kept), sku=sku), at=at)
+    product.move_variant(new.id, before=old.id)
+    product.set_sold_out(new.id, old.sold_out_until, at=at)
+    change.apply_to(product, new, at=at)
+    for holder in product.packs_of(old):
+        assert holder.pack is not None
+        count = conversion.quantity(holder.pack.count, Detail("The content of a pack"))
+        product.set_pack(holder.id, Pack(sku, count), at=at)
+    await uow.flush()
+
+    await uow.follow_ups.follow_variant(source=old.id, target=new.id)
+    list_prices = await uow.price_lists.prices_of(old.id)
+    for list_id, amount in list_prices.items():
+        price = conversion.price(Money(amount, old.price.currency), Detail("A reseller price"))
+        await uow.price_lists.set_prices(list_id, {new.id: price.amount})
+
+
+def _retire(product: Product, old: Variant, label: str, at: datetime) -> None:
+    """Leave a replaced variant to its orders. It gives up its name and its cell of the grid."""
+    name = f"{old.name[: limits.VARIANT_NAME - len(label) - 1]} {label}"
+    product.change_variant(old.id, name=name, attributes={}, active=False, at=at)
+    if old.has_own_count:
+        product.set_stock(old.id, old.reserved, at=at)
+
+
+async def _sku_for_steps(uow: UnitOfWork, old_sku: str, unit: Unit) -> str:
+    """Return a free SKU that ends in the steps, so that no SKU returns with another meaning."""
+    stem = re.sub(r"-S[0-9]+$", "", old_sku)
+    ending = f"-S{unit.steps}"
+    number = 1
+    while True:
+        sku = stem[: limits.SKU - len(ending)] + ending
+        if not await uow.products.taken_skus([sku]):
+            return sku
+        number += 1
+        ending = f"-{number}-S{unit.steps}"

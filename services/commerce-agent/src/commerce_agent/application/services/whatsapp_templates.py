@@ -14,7 +14,7 @@ import structlog
 from commerce_agent.application.ports.channels import TemplateCatalog
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.services.conversations.conversation_service import queue_staff_reply
-from commerce_agent.application.services.notifications.orders import order_values
+from commerce_agent.application.services.notifications.placeholders import order_values
 from commerce_agent.application.services.notifications.send import (
     customer_values,
     respect_opt_out,

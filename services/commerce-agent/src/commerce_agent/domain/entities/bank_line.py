@@ -1,6 +1,6 @@
 """Bank line: one movement on a bank account, and the entries of the books that explain it."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from decimal import ROUND_HALF_UP, Decimal
@@ -64,6 +64,8 @@ class LineLink:
     """The id of the payment, the refund, the expense or the account's entry."""
     is_booked: bool = False
     """True if the entry was booked from the line, so that undoing reverses it."""
+    corrected_from: int | None = None
+    """What a receipt had before it was corrected to the line. Undoing restores that."""
 
 
 @dataclass(eq=False, kw_only=True)
@@ -99,6 +101,10 @@ class BankLine(Aggregate):
     explained_by: str = ""
     is_held: bool = False
     """True once staff have undone or dismissed it. The matcher then leaves it to them."""
+    private_at: datetime | None = None
+    """When staff said that it is not the shop's money."""
+    rejected_ids: frozenset[UUID] = frozenset()
+    """The orders and entries that were its candidates when they said so."""
     awaits_match: bool = False
     is_fresh: bool = False
     """True for a credit that was recent when it was first read."""
@@ -128,12 +134,17 @@ class BankLine(Aggregate):
         return bool(self.links)
 
     @property
+    def is_private(self) -> bool:
+        # After a rollback, an older release explains a line without removing the mark.
+        return self.private_at is not None and not self.is_explained
+
+    @property
     def entry_ids(self) -> list[UUID]:
         return [link.entry_id for link in self.links]
 
     @property
     def is_open_to_matcher(self) -> bool:
-        return not (self.is_explained or self.is_held)
+        return not (self.is_explained or self.is_held or self.is_private)
 
     def merge(self, other: "BankLine") -> None:
         """Take what another report of the same line adds. The text stays, and so stays erased."""
@@ -165,6 +176,7 @@ class BankLine(Aggregate):
     def explain(self, links: Sequence[LineLink], *, actor: str, at: datetime) -> None:
         """Say which entries stand for this line. Raises `BankLineExplained`."""
         self.require_unexplained()
+        self.unmark_private()
         self.links = tuple(links)
         self.awaits_match = False
         self.explained_by = actor
@@ -191,6 +203,20 @@ class BankLine(Aggregate):
     def dismiss(self) -> None:
         """Leave the line unexplained, without asking staff about it again."""
         self.is_held = True
+
+    def mark_private(self, rejected_ids: Iterable[UUID] = (), *, at: datetime) -> None:
+        """Say that the money is not the shop's. Raises `BankLineExplained`."""
+        self.require_unexplained()
+        self.private_at = self.private_at or at
+        self.rejected_ids = self.rejected_ids.union(rejected_ids)
+
+    def unmark_private(self) -> None:
+        self.private_at = None
+        self.rejected_ids = frozenset()
+
+    def disregard_remark(self) -> None:
+        """Take the line for a customer's transfer, whose remark only resembled a bank's mark."""
+        self.origin = None
 
     def queue_for_matching(self) -> None:
         self.awaits_match = True

@@ -264,7 +264,7 @@ class Conversation(Aggregate):
 
     @property
     def is_paused_by_phone(self) -> bool:
-        """Whether only a message typed on the phone keeps the AI from answering."""
+        """True if only a message typed on the phone keeps the AI from answering."""
         return self.owner is Owner.PAUSED and self.owner_reason == _TYPED_ON_PHONE
 
     @property
@@ -274,7 +274,7 @@ class Conversation(Aggregate):
 
     @property
     def waits_for_mode(self) -> bool:
-        """Whether its mode paused the AI, and no member has taken it over."""
+        """True if its mode paused the AI, and no member has taken it over."""
         return self.owner_reason == ASSISTED
 
     def assist(self, *, at: datetime, until: datetime | None) -> None:

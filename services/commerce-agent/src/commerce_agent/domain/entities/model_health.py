@@ -25,7 +25,7 @@ MODEL_TICKET: Final = "model "
 _MIN_PROBE_DELAY: Final = timedelta(minutes=1)
 _MAX_PROBE_DELAY: Final = timedelta(minutes=4)
 _ROUTINE_DELAY: Final = timedelta(days=1)
-"""A new release may know of a new retirement."""
+"""The provider may have announced a retirement."""
 _RELAPSE_WINDOW: Final = timedelta(minutes=10)
 """A model that fails again this soon has not recovered: a short probe can pass on little credit."""
 
@@ -55,11 +55,16 @@ class ModelHealth:
     is_outage: bool = False
     """True while it has a fault and no fallback answers customers."""
     is_suspect: bool = False
-    """True if another model answered in its place, and no probe has shown why."""
+    """True if it has failed to answer, and no probe has shown why."""
 
     @property
     def needs_probe(self) -> bool:
         return self.fault is not None or self.is_suspect
+
+    @property
+    def has_answering_fallback(self) -> bool:
+        """True if a fallback answers in its place and needs no new probe."""
+        return self.fault is not None and not (self.is_outage or self.is_suspect)
 
     def fail(self, fault: ModelFault, *, is_outage: bool, at: datetime) -> None:
         """Record a fault. A relapse continues the earlier failure, and so its backoff."""
@@ -68,7 +73,7 @@ class ModelHealth:
             self.failing_since = at
         self.fault = fault
         self.is_outage = is_outage
-        self.is_suspect = False
+        self.is_suspect = fault is ModelFault.UNREACHABLE
         self.check_at = min(self.check_at, self._next_check(at))
 
     def recover(self, *, at: datetime) -> None:
@@ -79,9 +84,10 @@ class ModelHealth:
         self.is_outage = False
         self.is_suspect = False
 
-    def suspect(self, *, at: datetime) -> None:
-        """Ask for a probe, unless the fault is known."""
-        if self.fault is None:
+    def suspect(self, *, at: datetime, has_fallback: bool = True) -> None:
+        """Ask for a probe, unless what happened is known."""
+        is_known = self.fault is not None if has_fallback else self.is_outage
+        if not is_known:
             self.is_suspect = True
             self.check_at = min(self.check_at, at + _MIN_PROBE_DELAY)
 

@@ -81,6 +81,12 @@ class MoneyAccount:
     """The days after a delivery within which a courier should pay out its money."""
 
     @property
+    def pays_out(self) -> bool:
+        """True if it holds customers' money until that is sent to the shop's bank."""
+        holders = (AccountKind.COURIER, AccountKind.PROVIDER, AccountKind.QRIS)
+        return self.kind in holders and not self.is_prepaid
+
+    @property
     def is_prepaid(self) -> bool:
         return self.method == PREPAID_METHOD
 

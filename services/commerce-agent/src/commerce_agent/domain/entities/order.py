@@ -22,6 +22,7 @@ from commerce_agent.domain.entities.orders.errors import (
 )
 from commerce_agent.domain.entities.orders.fulfilment import Fulfilment
 from commerce_agent.domain.entities.orders.line import OrderLine, PriceChange
+from commerce_agent.domain.entities.orders.opening_balance import OpeningBalance
 from commerce_agent.domain.entities.orders.refund_book import RefundBook
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.events.order_events import (
@@ -74,7 +75,7 @@ _CANCELLATION_CHECK_TIMEOUT = timedelta(minutes=1)
 
 
 @dataclass(eq=False, kw_only=True)
-class Order(Negotiation, Approval, Fulfilment, RefundBook):
+class Order(Negotiation, Approval, Fulfilment, OpeningBalance, RefundBook):
     """One customer's purchase, in one currency.
 
     Lines, delivery and charges can change only in a draft, and each change invalidates the recap.
@@ -332,6 +333,7 @@ class Order(Negotiation, Approval, Fulfilment, RefundBook):
 
     def _require_cancellable(self) -> None:
         self._require_transition(OrderStatus.CANCELLED)
+        self.require_goods()
         if self.fulfilment_status in (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):
             raise IllegalOrderTransition(
                 "an order that has left the shop cannot be cancelled; record its return instead",

@@ -9,6 +9,7 @@ from typing import Final
 
 from commerce_agent.domain.events.return_events import ReturnMoved
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Pack, Unit
 from commerce_agent.domain.value_objects.ids import (
     LineId,
     MessageId,
@@ -54,6 +55,11 @@ class ReturnUnpaid(Conflict):
 
     code = "return_unpaid"
     message = "The order holds no full payment to refund or to exchange. Record its payment first."
+
+
+class PayoutChanged(Conflict):
+    code = "return_payout_changed"
+    message = "The amount to give back has changed. Open the return again, and check it."
 
 
 class BadReturn(Invalid):
@@ -107,6 +113,7 @@ class WantedItem:
     sku: str
     name: str
     unit_price: int
+    pack: Pack | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -126,6 +133,8 @@ class ReturnLine:
     """The member who set the wanted item's price. No discount is taken off such a price."""
     restocked: int = 0
     """The units that went back into stock on arrival. The others were written off."""
+    unit: Unit = NO_UNIT
+    """That of the order's line. The quantities count its steps."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -90,7 +90,7 @@ class Payment(PaymentAttempt):
     corrects: PaymentId | None = None
     """The reversed payment whose money this one holds, with another method, account or date."""
     notifies: bool | None = None
-    """Whether staff want the customer told of this money. With ``None``, its order decides."""
+    """True if staff want the customer told of this money. With ``None``, its order decides."""
     is_remittance: bool = False
     """True if it was recorded for a COD order after dispatch, so that a courier collected it."""
     courier_account_id: MoneyAccountId | None = None

@@ -1,17 +1,20 @@
 """A product: its texts, terms and axes, and the changes to its variants."""
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from types import EllipsisType
 from typing import TypedDict
 
 from commerce_agent.domain.entities.catalogue.errors import (
+    BadPack,
     BadProduct,
     SkuTaken,
     StockBelowReserved,
     VariantNotFound,
 )
+from commerce_agent.domain.entities.catalogue.packs import pack_fault, validate_packs, with_contents
 from commerce_agent.domain.entities.catalogue.variant import (
     Variant,
     VariantDraft,
@@ -29,6 +32,7 @@ from commerce_agent.domain.events.product_events import (
     VariantDeleted,
     VariantUpdated,
 )
+from commerce_agent.domain.services.catalogue.stock_use import content_of
 from commerce_agent.domain.value_objects.catalogue.axes import (
     Axis,
     axis_positions,
@@ -37,9 +41,12 @@ from commerce_agent.domain.value_objects.catalogue.axes import (
 )
 from commerce_agent.domain.value_objects.catalogue.options import (
     OptionGroup,
+    require_whole_surcharges,
     validate_option_groups,
 )
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, SalePrice
+from commerce_agent.domain.value_objects.catalogue.stock import StockMode
+from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.text import line, lines, optional_line, paragraph
@@ -96,6 +103,10 @@ class Product(Aggregate):
     """The days that the shop needs to make it."""
     min_quantity: int = 1
     """The fewest units in one order, over all variants."""
+    _repacked: Counter[VariantId] = field(default_factory=Counter, init=False, repr=False)
+
+    def __post_init__(self) -> None:
+        self._follow_bases()
 
     @classmethod
     def create(
@@ -107,6 +118,7 @@ class Product(Aggregate):
             BadText, BadProduct: a text, number or image path is invalid.
             CurrencyMismatch: a price is in another currency.
             SkuTaken: two variants share a SKU.
+            BadPack, PackSharesStock: a pack has no valid base, or a stock or cost of its own.
         """
         if not draft.variants:
             raise BadProduct("a product needs at least one variant")
@@ -127,6 +139,7 @@ class Product(Aggregate):
         product.axes = validate_axes(draft.axes, product.images)
         for variant in draft.variants:
             product._append_variant(variant, currency=currency)
+        validate_packs(product.variants)
         product._record(ProductCreated(tenant_id=tenant_id, occurred_at=at, product_id=product.id))
         return product
 
@@ -136,6 +149,33 @@ class Product(Aggregate):
             if variant.id == variant_id:
                 return variant
         raise VariantNotFound
+
+    @property
+    def base_units(self) -> dict[str, Unit]:
+        """The unit of each variant that is no pack, by SKU."""
+        return {variant.sku: variant.unit for variant in self.variants if not variant.pack}
+
+    def base_of(self, variant: Variant) -> Variant:
+        """Return the variant that has this one's stock: a pack's base, or else itself."""
+        sku = content_of(variant).sku
+        return next(other for other in self.variants if other.sku == sku)
+
+    def packs_of(self, base: Variant) -> tuple[Variant, ...]:
+        return tuple(other for other in self.variants if other.pack and other.pack.sku == base.sku)
+
+    def bases_for(self, variant: Variant | None) -> tuple[Variant, ...]:
+        """Return the variants that this one, or a new one, could hold as a pack."""
+        bases = (other for other in self.variants if other.pack is None)
+        if variant is None:
+            return tuple(bases)
+        return tuple(
+            base for base in bases if not pack_fault(variant, Pack(base.sku, 1), self.variants)
+        )
+
+    def cost_of(self, variant: Variant) -> Money | None:
+        """Return the cost of one step, which for a pack is that of its content."""
+        cost = self.base_of(variant).cost
+        return None if cost is None else cost * content_of(variant).count
 
     def rename(self, name: str, *, at: datetime) -> None:
         """Change the name. Raises `BadText`."""
@@ -158,9 +198,12 @@ class Product(Aggregate):
         self._fit_axes()
 
     def set_option_groups(self, groups: Sequence[OptionGroup], *, at: datetime) -> None:
-        """Replace the option groups. Raises as `validate_option_groups` does."""
+        """Replace the option groups. Raises `PriceNotInSteps`, and as `validate_option_groups`."""
         currency = self.variants[0].price.currency
-        self._change(at, option_groups=validate_option_groups(groups, currency))
+        validated = validate_option_groups(groups, currency)
+        for variant in self.variants:
+            _check_surcharges(validated, variant)
+        self._change(at, option_groups=validated)
 
     def save_option_group(self, group: OptionGroup, *, replacing: str, at: datetime) -> None:
         """Put a group in the place of the one named ``replacing``, or else at the end."""
@@ -216,8 +259,14 @@ class Product(Aggregate):
         new = [(VariantAdded, self._append_variant(each, currency=currency)) for each in added]
         if not self.variants:
             raise BadProduct("a product needs at least one variant")
+        validate_packs(self.variants)
         for event, variant in (*changes, *new):
             self._record(event(**self._event_fields(at), variant_id=variant.id, sku=variant.sku))
+
+    def move_variant(self, variant_id: VariantId, *, before: VariantId) -> None:
+        others = [variant for variant in self.variants if variant.id != variant_id]
+        others.insert(others.index(self.variant(before)), self.variant(variant_id))
+        self.variants = tuple(others)
 
     def sort_variants(self) -> None:
         """Put the variants in the order of the axes. Those without a value come last."""
@@ -273,6 +322,50 @@ class Product(Aggregate):
         self._replace_variant(replace(variant, on_hand=on_hand))
         self._record(StockSet(**self._event_fields(at), variant_id=variant_id, on_hand=on_hand))
 
+    def set_sold_out(self, variant_id: VariantId, until: datetime | None, *, at: datetime) -> None:
+        """Stop or resume the sale of goods without a count, together with their packs.
+
+        Raises `VariantNotFound`, and `BadProduct` for a variant that is counted.
+        """
+        before = self.base_of(self.variant(variant_id))
+        if before.track_stock and until is not None:
+            raise BadProduct(
+                Detail("%(sku)s is counted, so set its stock to 0 instead", sku=before.sku),
+                field="sold_out_today",
+            )
+        self._update_variant(before, replace(before, sold_out_until=until), at)
+
+    def set_pack(self, variant_id: VariantId, pack: Pack | None, *, at: datetime) -> None:
+        """Make a variant a pack, change its content, or end that. Placed orders keep their count.
+
+        Its available stock moves to the base, at its cost. An ended pack leaves all stock there.
+
+        Raises:
+            VariantNotFound, BadPack, BadProduct: nothing is changed.
+        """
+        before = self.variant(variant_id)
+        if pack == before.pack:
+            return
+        if pack is None:
+            ended = replace(before, pack=None, base_stock=0, cost=self.cost_of(before))
+            self._update_variant(before, ended.validated(), at)
+            return
+        if fault := pack_fault(before, pack, self.variants):
+            raise BadPack(fault, field="pack", sku=before.sku)
+
+        after = replace(before, pack=pack, on_hand=before.reserved, cost=None, low_stock_at=None)
+        base = self.base_of(after)
+        packs = before.stock if before.has_own_count else 0
+        self._update_variant(base, with_contents(base, packs, pack.count, before.cost), at)
+        self._update_variant(before, after, at)
+        self._repacked.update({before.id: -packs, base.id: packs * pack.count})
+
+    def pull_repacked(self) -> Counter[VariantId]:
+        """Return and forget the changes to the stock on hand that `set_pack` has made."""
+        repacked = self._repacked
+        self._repacked = Counter()
+        return repacked
+
     def change_variant(
         self,
         variant_id: VariantId,
@@ -286,6 +379,8 @@ class Product(Aggregate):
         quantity_prices: Sequence[QuantityPrice] | None = None,
         low_stock_at: int | EllipsisType | None = ...,
         cost: Money | EllipsisType | None = ...,
+        unit_name: str | None = None,
+        stock_mode: StockMode | None = None,
     ) -> None:
         """Update the given fields of a variant.
 
@@ -304,15 +399,25 @@ class Product(Aggregate):
             else tuple(quantity_prices),
             low_stock_at=before.low_stock_at if low_stock_at is ... else low_stock_at,
             cost=before.cost if cost is ... else cost,
-        ).validated()
-        self._update_variant(before, after, at)
+            unit=before.unit if unit_name is None else replace(before.unit, name=unit_name),
+        )
+        if stock_mode is not None:
+            after = replace(
+                after,
+                track_stock=stock_mode is StockMode.COUNTED,
+                not_counted=stock_mode is StockMode.NOT_COUNTED,
+            )
+        self._update_variant(before, after.validated(), at)
 
     def _update_variant(self, before: Variant, after: Variant, at: datetime) -> None:
+        if after.pack:
+            after = after.following(self.base_of(after))
         fields = tuple(
             name for name in Variant.__slots__ if getattr(before, name) != getattr(after, name)
         )
         if not fields:
             return
+        _check_surcharges(self.option_groups, after)
         self._replace_variant(after)
         self._record(VariantUpdated(**self._event_fields(at), variant_id=after.id, fields=fields))
 
@@ -320,15 +425,26 @@ class Product(Aggregate):
         if len(self.variants) >= MAX_VARIANTS:
             raise BadProduct(Detail("a product has at most %(limit)s variants", limit=MAX_VARIANTS))
         variant = Variant.create(draft, currency=currency)
+        _check_surcharges(self.option_groups, variant)
         if any(each.sku == variant.sku for each in self.variants):
             raise SkuTaken([variant.sku])
         self.variants = (*self.variants, variant)
+        self._follow_bases()
         self._fit_axes()
         return variant
 
     def _replace_variant(self, changed: Variant) -> None:
         self.variants = tuple(changed if v.id == changed.id else v for v in self.variants)
+        self._follow_bases()
         self._fit_axes()
+
+    def _follow_bases(self) -> None:
+        by_sku = {variant.sku: variant for variant in self.variants}
+        followed = []
+        for variant in self.variants:
+            base = by_sku.get(variant.pack.sku) if variant.pack else None
+            followed.append(variant.following(base) if base else variant)
+        self.variants = tuple(followed)
 
     def _fit_axes(self) -> None:
         if self.axes:
@@ -354,6 +470,11 @@ class _EventFields(TypedDict):
     tenant_id: TenantId
     occurred_at: datetime
     product_id: ProductId
+
+
+def _check_surcharges(groups: Sequence[OptionGroup], variant: Variant) -> None:
+    if variant.active:
+        require_whole_surcharges(groups, variant.unit)
 
 
 def _lead_days(days: int) -> int:

@@ -89,7 +89,7 @@ class OrderConfirmed(OrderEvent):
     expires_at: datetime
     payment_method: str | None = None
     at_counter: bool = False
-    """It was placed, paid and handed over in one step, so nobody is told of it."""
+    """It was placed and handed over in one step, paid or on a tab, so nobody is told of it."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

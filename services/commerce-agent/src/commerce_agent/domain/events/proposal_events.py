@@ -24,4 +24,4 @@ class ProposalClosed(ProposalEvent):
     name: ClassVar[str] = "proposal.closed"
 
     actor: str = ""
-    """Who recorded its order or payment."""
+    """The member who recorded its order or payment."""

@@ -45,6 +45,25 @@ class OrderRepository(Protocol):
         """List the channels on which a person has since written to the customer. Locks nothing."""
         ...
 
+    async def heard_until(self, order: Order) -> datetime | None:
+        """Return the earliest ``heard_until`` of the active numbers that the order has a chat on.
+
+        Its chats are the customer's latest one, and those with a message since it was begun.
+        """
+        ...
+
+    async def unpaid_on_channel(self, channel_id: ChannelId) -> list[OrderId]:
+        """List the confirmed orders with a deadline or due date and such a chat, in lock order."""
+        ...
+
+    async def feed_failing_since(self, order: Order) -> datetime | None:
+        """Return since when the bank feed fails, for a transfer order that has a chat."""
+        ...
+
+    async def unpaid_chat_transfers(self) -> list[OrderId]:
+        """List the confirmed transfer orders that have a chat, in lock order."""
+        ...
+
     async def is_ordered_again(self, order: Order) -> bool:
         """Check for an order placed since this one expired, or a newer one of the same product."""
         ...
@@ -81,6 +100,10 @@ class OrderRepository(Protocol):
 
     async def next_number(self, month: str) -> int:
         """Allocate the next order number of a month (``yymm``), from 1. The commit consumes it."""
+        ...
+
+    async def lock_numbers(self) -> None:
+        """Take the lock of `next_number` early, for a caller that moves stock before it."""
         ...
 
     async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:

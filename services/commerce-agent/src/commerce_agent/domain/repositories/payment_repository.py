@@ -65,6 +65,10 @@ class PaymentAccountRepository(Protocol):
         """Add a new account. The commit may raise `PaymentAccountNameTaken`."""
         ...
 
+    async def record_invoice_fallback(self, account_id: PaymentAccountId) -> None:
+        """Record that a link just became an invoice unasked. The account keeps its version."""
+        ...
+
     async def remove(self, account: PaymentAccount) -> None:
         """Delete an account and its secrets. Raises `PaymentAccountInUse`."""
         ...

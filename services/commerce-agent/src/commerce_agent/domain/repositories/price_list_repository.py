@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from commerce_agent.domain.entities.catalogue.price_list import CustomerPrices, PriceList
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, ProductId, VariantId
 from shared.kernel.money import Money
 
@@ -26,6 +27,7 @@ class SinglePrice:
     name: str
     price: Money
     regular_price: Money
+    unit: Unit = NO_UNIT
 
 
 class PriceListRepository(Protocol):
@@ -51,6 +53,10 @@ class PriceListRepository(Protocol):
 
     async def single_prices(self, list_id: PriceListId) -> list[SinglePrice]:
         """Return a list's single prices, in the order of the products' names."""
+        ...
+
+    async def prices_of(self, variant_id: VariantId) -> dict[PriceListId, int]:
+        """Return a variant's single price in each list that has one."""
         ...
 
     async def set_prices(

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.value_objects.catalogue.stock import StockCause
+from commerce_agent.domain.value_objects.catalogue.stock import StockCause, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 
 
@@ -20,6 +20,14 @@ class ProductRepository(Protocol):
 
     async def find_many(self, ids: Sequence[ProductId], *, lock: bool) -> tuple[Product, ...]:
         """Return the products that exist, locked as in `find_listed`."""
+        ...
+
+    async def has_counted_stock(self) -> bool:
+        """Check whether any counted variant has units on hand."""
+        ...
+
+    async def ids_with_stock_mode(self, mode: StockMode) -> Sequence[ProductId]:
+        """List the products that have a variant in this mode."""
         ...
 
     async def taken_skus(self, skus: Iterable[str]) -> frozenset[str]:

@@ -11,7 +11,7 @@ from enum import StrEnum
 from fractions import Fraction
 
 from commerce_agent.domain.entities.orders.line import OrderLine
-from commerce_agent.domain.services.catalogue.line_prices import units_by_product
+from commerce_agent.domain.services.catalogue.line_prices import Quantities
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, offer_on, price_lines
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
@@ -27,13 +27,8 @@ from commerce_agent.domain.value_objects.orders.shipping_rule import (
     TooFar,
 )
 from commerce_agent.domain.value_objects.orders.terms import KeptDiscount, ParcelFee, kept_amounts
-from commerce_agent.domain.value_objects.pricing import (
-    Adjustments,
-    Percent,
-    TaxRule,
-    divide_half_up,
-)
-from shared.kernel.money import Money
+from commerce_agent.domain.value_objects.pricing import Adjustments, Percent, TaxRule
+from shared.kernel.money import Money, divide_half_up
 
 __all__ = [
     "MAX_FEE",
@@ -56,7 +51,7 @@ class ChargeKind(StrEnum):
     UNIQUE_AMOUNT = "unique_amount"
     """A few rupiah that tell one bank transfer from another."""
     ROUNDING = "rounding"
-    """What makes a cash total payable in coins. It can be negative."""
+    """What makes a total payable in coins, or equal to a near amount. It can be negative."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,6 +106,8 @@ class PriceTerms:
     """The part of the unique amount that is left for the balance, if there is a deposit."""
     round_to: int = 0
     """The total becomes the nearest multiple of this, but never zero."""
+    near_rounding: int = 0
+    """What near amounts have added to the total. It is negative if the code was left out."""
     deposit: DepositTerms = field(default_factory=DepositTerms)
     kept_discounts: tuple[KeptDiscount, ...] = ()
     """A replacement has these in place of a voucher and staff's discount."""
@@ -152,8 +149,25 @@ NO_TERMS = PriceTerms()
 def price_on(terms: PriceTerms, lines: Sequence[OrderLine], adjustments: Adjustments) -> Bill:
     """Price at least one line on the given terms, and calculate the bill.
 
-    An order with nothing to pay gets no payment fee and no unique amount.
+    An order with nothing to pay gets no payment fee, no unique amount and no rounding.
     """
+    bill = _asked_bill(terms, lines, adjustments)
+    if not bill.total.amount:
+        return bill
+    rounding = Money(terms.near_rounding, bill.total.currency)
+    return replace(bill, charges=add_rounding(bill.charges, rounding))
+
+
+def add_rounding(charged: tuple[Charge, ...], amount: Money) -> tuple[Charge, ...]:
+    """Add a signed amount to the rounding among these charges."""
+    if not amount.amount:
+        return charged
+    rounding = Money(sum_of(charged, ChargeKind.ROUNDING), amount.currency) + amount
+    others = (charge for charge in charged if charge.kind is not ChargeKind.ROUNDING)
+    return _non_zero(*others, Charge(ChargeKind.ROUNDING, rounding))
+
+
+def _asked_bill(terms: PriceTerms, lines: Sequence[OrderLine], adjustments: Adjustments) -> Bill:
     lines = price_lines(lines, terms.sheets)
     agreed = terms.agreed
     if agreed is not None:
@@ -292,19 +306,20 @@ def _at_agreed_prices(
 
     A size that the sheets offer for less than the agreed one keeps that lower price.
     """
-    has = units_by_product(lines)
-    had = units_by_product(agreed)
-    kept = [each for each in agreed if has[each.product_id] == had[each.product_id]]
+    has = Quantities.of(lines)
+    had = Quantities.of(agreed)
+    kept = [line for line in agreed if has.for_line(line) == had.for_line(line)]
 
     def offered(line: OrderLine) -> int:
-        found = offer_on(sheets, line.variant_id, has[line.product_id])
+        found = offer_on(sheets, line.variant_id, has.for_line(line))
         return (found or line.offer).price.amount
 
     def priced(line: OrderLine) -> OrderLine:
         if same := next((each for each in kept if each.id == line.id), None):
             return replace(same, quantity=line.quantity)
         for old in kept:
-            if (old.product_id, old.list_price) == (line.product_id, line.list_price):
+            is_alike = old.product_id == line.product_id and old.unit.can_replace(line.unit)
+            if is_alike and old.list_price == line.list_price:
                 if offered(line) < min(offered(old), old.offer.price.amount):
                     return line
                 price = line.regular_unit_price + Money(-old.saving, line.amount.currency)

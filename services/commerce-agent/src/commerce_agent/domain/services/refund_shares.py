@@ -23,8 +23,8 @@ from commerce_agent.domain.value_objects.pricing import (
     Refunds,
     Share,
     allocate,
-    divide_half_up,
 )
+from shared.kernel.money import divide_half_up
 
 
 def paid_shares(order: Order) -> list[Share]:

@@ -4,7 +4,7 @@ from enum import StrEnum
 
 
 class AiMode(StrEnum):
-    """What the AI does on a number, or for one contact on every number."""
+    """The AI's role on a number, or for one contact on every number."""
 
     ASSIST = "assist"
     """Staff answer. The AI reads and proposes."""

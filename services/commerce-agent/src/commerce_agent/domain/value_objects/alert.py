@@ -40,13 +40,14 @@ class AlertKind(StrEnum):
     BACKUP_FAILED = "backup_failed"
     """The server's backups fail, or none is kept elsewhere."""
     SERVER_PROBLEM = "server_problem"
-    """A stalled worker, a nearly full disk, an old release, or a failing model or bank feed."""
+    """A stalled worker, a nearly full disk, an old release, or a failing outside service."""
 
     @classmethod
     def of(cls, problem: ProblemKind) -> "AlertKind":
         if problem in (
             ProblemKind.BACKUP_FAILED,
             ProblemKind.COPY_FAILED,
+            ProblemKind.COPY_RETRYING,
             ProblemKind.NO_COPY,
             ProblemKind.MEDIA_MISSING,
         ):

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, time
 from decimal import Decimal
 from enum import StrEnum
 from typing import Final
@@ -12,6 +12,9 @@ from zoneinfo import ZoneInfo
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
+
+UNKNOWN_TIME: Final = time(12)
+"""The local time that is stored for money of which the bank or staff gave only the day."""
 
 _MAX_AMOUNT: Final = 10**15
 
@@ -74,6 +77,12 @@ class BankReading:
 def bank_zone(currency: str, shop_timezone: str) -> ZoneInfo:
     """Return the zone of a statement's days. Indonesian banks use WIB in all of the country."""
     return ZoneInfo("Asia/Jakarta" if currency == "IDR" else shop_timezone)
+
+
+def has_known_time(paid_at: datetime, currency: str, shop_timezone: str) -> bool:
+    """Check that a moment is not `UNKNOWN_TIME`, in the bank's zone or the shop's."""
+    zones = (bank_zone(currency, shop_timezone), ZoneInfo(shop_timezone))
+    return all(paid_at.astimezone(zone).time() != UNKNOWN_TIME for zone in zones)
 
 
 def _is_amount(value: Decimal) -> bool:

@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass
 from datetime import time, timedelta
+from decimal import Decimal
+from math import ceil
 from typing import Final
 
 from shared.kernel.errors import Invalid
@@ -26,18 +28,18 @@ class DepositRule:
 
     percent: int | None = None
     amount: int | None = None
-    """Per order in a shop's rule, and per unit in a product's."""
+    """Per order in a shop's rule, and per whole unit in a product's."""
 
     def __post_init__(self) -> None:
         value, maximum = (self.percent, 100) if self.amount is None else (self.amount, MAX_DEPOSIT)
         if None not in (self.percent, self.amount) or not 1 <= (value or 0) <= maximum:
             raise BadDeposit
 
-    def of(self, amount: int, *, units: int = 1) -> int:
+    def of(self, amount: int, *, units: int | Decimal = 1) -> int:
         """Return the part of an amount that is paid in advance."""
         if self.percent is not None:
             return (amount * self.percent + 50) // 100
-        return min((self.amount or 0) * units, amount)
+        return min(ceil((self.amount or 0) * units), amount)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,6 +13,7 @@ from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid
+from shared.kernel.money import divide_half_up
 
 WHOLE = 10_000
 """100% in basis points."""
@@ -59,11 +60,6 @@ class Percent:
 
     def __str__(self) -> str:
         return f"{self.number:g}%"
-
-
-def divide_half_up(dividend: int, divisor: int) -> int:
-    """Divide non-negative integers, rounding a half up."""
-    return (2 * dividend + divisor) // (2 * divisor)
 
 
 def allocate(amount: int, weights: Sequence[int]) -> list[int]:

@@ -7,6 +7,7 @@ import zlib
 from dataclasses import dataclass, field
 from typing import TypeAlias
 
+from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.orders.recap_content import RecapContent
 from commerce_agent.domain.value_objects.orders.selling import Recap
@@ -45,7 +46,7 @@ class RegionQuestion:
     is_estimate: bool = False
     """True if it is for an estimate: for ``quantity`` of ``product``, if that has a handle."""
     product: str | None = None
-    quantity: int = 1
+    quantity: Units = 1
 
     @staticmethod
     def checksum(address: str) -> int:

@@ -6,6 +6,7 @@ from enum import StrEnum
 from typing import Any
 
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, VariantPrices, offer
+from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS, NO_UNIT, Unit, Units
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.questions import OpenQuestion
 from commerce_agent.domain.value_objects.questions import Question as Question
@@ -82,45 +83,52 @@ class LabelledAmount:
 
 @dataclass(frozen=True, slots=True)
 class ProductFact:
-    """One variant of a product, with the customer's `offer` for one unit in minor units."""
+    """One variant of a product, with the customer's `offer` for a whole unit in minor units."""
 
     name: str
     variant: str
     price: int
-    stock: int | None = None
+    stock: Units | None = None
     """``None`` if unknown or not counted."""
     description: str = ""
     surcharges: tuple[tuple[str, int], ...] = ()
     """The names and prices of its priced options."""
-    quantity_prices: tuple[tuple[int, int], ...] = ()
+    quantity_prices: tuple[tuple[Units, int], ...] = ()
     """Pairs of a minimum quantity and its unit price."""
     is_made_to_order: bool = False
     saving: int = 0
     """The regular price less ``price``, in a sale or for a reseller."""
+    is_not_counted: bool = False
+    unit: Unit = NO_UNIT
+    holds: Units = 0
+    """The content of a pack."""
 
     @property
     def in_stock(self) -> bool | None:
         """``None`` if unknown."""
-        return self.is_made_to_order or (None if self.stock is None else self.stock > 0)
+        if self.stock is not None:
+            return self.stock > 0
+        return self.is_made_to_order or self.is_not_counted or None
 
-    def price_for(self, quantity: int) -> int:
+    def price_for(self, quantity: Units) -> int:
         """Return the unit price that a quantity reaches."""
-        steps = [
-            QuantityPrice(min_quantity=minimum, price=Money(price, _NO_CURRENCY))
+        tiers = [
+            QuantityPrice(min_quantity=round(minimum * MAX_STEPS), price=Money(price, _NO_CURRENCY))
             for minimum, price in self.quantity_prices
         ]
-        variant = VariantPrices(price=Money(self.price, _NO_CURRENCY), quantity_prices=steps)
-        return offer(variant, quantity=quantity).price.amount
+        variant = VariantPrices(price=Money(self.price, _NO_CURRENCY), quantity_prices=tiers)
+        return offer(variant, quantity=round(quantity * MAX_STEPS)).price.amount
 
 
 @dataclass(frozen=True, slots=True)
 class LineFact:
-    """A line of a basket or an order, with its unit price in minor units."""
+    """A line of a basket or an order, with the price of a whole unit in minor units."""
 
     name: str
-    quantity: int
+    quantity: Units
     price: int
     saving: int = 0
+    unit: Unit = NO_UNIT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -144,6 +144,11 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "The order should have expired or been cancelled, but a technical error prevents it. It is"
         " tried again every hour. Tell the person who runs this server.",
     ),
+    "expired_unheard": (
+        "Order %(number)s expired while WhatsApp was disconnected",
+        "Messages have been missing for three days, so its items are back in stock. Look for a"
+        " payment on your phone and in your bank. Record it, or tell the customer yourself.",
+    ),
     "correction_requested": (
         "Order %(number)s: the customer asks for a change",
         "Approve or decline it on the order's page before you send the order.",

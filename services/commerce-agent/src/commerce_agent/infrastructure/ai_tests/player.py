@@ -4,15 +4,20 @@ from collections.abc import Callable, Sequence
 from contextlib import AbstractAsyncContextManager
 from dataclasses import asdict, dataclass, replace
 from datetime import timedelta
-from typing import Final
+from typing import Any, Final
 
 import structlog
 from langchain_core.messages import HumanMessage, SystemMessage
 from sqlalchemy import select
 
 from commerce_agent.application.agent_tools.context import as_result
-from commerce_agent.application.services.ai_tests.chats import exchanges, read_ending, read_visit
-from commerce_agent.domain.entities.ai_test import AiTest, AiTestRun, Outcome
+from commerce_agent.application.services.ai_tests.chats import (
+    exchanges,
+    read_ending,
+    read_units,
+    read_visit,
+)
+from commerce_agent.domain.entities.ai_test import AiTest, AiTestRun, Ending, Outcome
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.ai_tests.chat import ScratchChat, scratch_chat
@@ -73,7 +78,10 @@ class AiTestPlayer:
             elif not test.expected.words:
                 played = replace(played, verdict="passed")
             elif tenant.checker and judges:
-                played = await _judge(caller, judges, played, test.expected.words, tenant.language)
+                done = await self._describe(tenant, played.found)
+                played = await _judge(
+                    caller, judges, played, done, test.expected.words, tenant.language
+                )
             else:
                 played = replace(played, cause="offline_model" if tenant.checker else "no_checker")
         except DomainError as error:
@@ -98,12 +106,27 @@ class AiTestPlayer:
             cause = "custom_tool" if await uow.tx.connection.scalar(calls) else caller.outage
         return Outcome(verdict="no_verdict", cause=cause, chat=exchanges(rows), found=found)
 
+    async def _describe(self, tenant: Tenant, ending: Ending) -> dict[str, Any]:
+        """Describe an ending for the judge, in whole units."""
+        if not ending.lines:
+            return asdict(ending)
+
+        async with SqlUnitOfWork(self.database, tenant.id) as uow:
+            units = await read_units(uow, [ending])
+        lines = {sku: units[sku].to_number(steps) for sku, steps in ending.lines.items()}
+        return asdict(ending) | {"lines": lines}
+
 
 async def _judge(
-    caller: MeteredCaller, chain: Sequence[LLMConfig], played: Outcome, expected: str, language: str
+    caller: MeteredCaller,
+    chain: Sequence[LLMConfig],
+    played: Outcome,
+    done: dict[str, Any],
+    expected: str,
+    language: str,
 ) -> Outcome:
     """Ask whether the replies mean what is expected. Raises the errors of a model call."""
-    data = {"chat": played.chat, "done": asdict(played.found), "expected": expected}
+    data = {"chat": played.chat, "done": done, "expected": expected}
     prompt = [SystemMessage(_INSTRUCTIONS), HumanMessage(as_result(data | {"language": language}))]
     text = await caller.ask(chain, prompt, _TIMEOUT)
     met, reason = (json_value_at(key, text) for key in ("met", "reason"))

@@ -13,7 +13,10 @@ from commerce_agent.application.queries.conversation_queries import MAX_COUNT
 from commerce_agent.application.tasks import Alert, WorkAlert
 from commerce_agent.domain.services.alert_texts import OVERDUE_MARK, TEST_MARK, alert_text
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.services.text.ticket_subjects import subject_in
 from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
+from commerce_agent.domain.value_objects.tenants.locale import Language
+from commerce_agent.domain.value_objects.ticket_texts import TEXTS, SystemText
 from commerce_agent.infrastructure.alerts.contact import NO_CONTACT, NO_CONTACT_ADVICE, find_contact
 from commerce_agent.infrastructure.alerts.web_push import push_request
 from commerce_agent.infrastructure.persistence.alerts.recipients import (
@@ -27,11 +30,15 @@ from commerce_agent.infrastructure.persistence.alerts.tables import (
     push_subscriptions,
 )
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
+from commerce_agent.infrastructure.persistence.catalogue.values import to_unit
+from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
-from commerce_agent.infrastructure.persistence.work.kinds import KINDS
+from commerce_agent.infrastructure.persistence.work.kinds import KINDS, TICKETS
 from commerce_agent.infrastructure.persistence.work.queries import Condition, is_real, read_items
 from shared.alerts import MAX_ALERT_AGE, whatsapp_alert_task
 from shared.channels.addresses import of_phone
+from shared.health.service_calls import OutsideService, ServiceCall, cause_of_status
+from shared.health.service_failures import service_watch
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -52,7 +59,7 @@ _CUSTOMER_NAME: Final = text(
     "SELECT coalesce(nullif(name, ''), phone) FROM customers WHERE tenant_id = :tenant AND id = :id"
 )
 _ORDER: Final = text(
-    "SELECT number, total, due_now, currency, is_test FROM orders"
+    "SELECT number, total, due_now, currency, is_test, proof_at FROM orders"
     " WHERE tenant_id = :tenant AND id = :id"
 )
 _UNMATCHED_PROOF: Final = text(
@@ -67,7 +74,8 @@ _PAUSED_BROADCAST: Final = text(
     "SELECT name FROM broadcasts WHERE tenant_id = :tenant AND id = :id AND status = 'paused'"
 )
 _VARIANT: Final = text(
-    "SELECT trim(p.name || ' ' || v.name), CAST(v.on_hand - v.reserved AS text) FROM variants v"
+    "SELECT trim(p.name || ' ' || v.name) AS name, v.on_hand - v.reserved AS available,"
+    " v.unit, v.steps_per_unit FROM variants v"
     " JOIN products p ON p.tenant_id = v.tenant_id AND p.id = v.product_id"
     " WHERE v.tenant_id = :tenant AND v.id = :id"
 )
@@ -121,11 +129,11 @@ class AlertSender:
             tx.finish_with_commit(claim)
             await tx.commit()
 
-    async def push(self, tenant_id: TenantId, device_id: UUID, notification: Notification) -> None:
-        """Send to a device, if it still exists. Raises `PushServiceUnavailable`."""
+    async def push(self, tenant_id: TenantId, device_id: UUID, notification: Notification) -> bool:
+        """Send to a device. False if it is gone or refused. Raises `PushServiceUnavailable`."""
         async with Transaction(self.database, tenant_id) as tx:
             if (push := await self._load_device(tx, device_id)) is None:
-                return
+                return False
             contact = await find_contact(tx, self.base_url)
         subscription, vapid_key = push
         headers, body = await asyncio.to_thread(
@@ -139,6 +147,7 @@ class AlertSender:
         if contact == NO_CONTACT and result.status in _TOKEN_REJECTED:
             result = replace(result, error=f"{result.error} {NO_CONTACT_ADVICE}")
         await self._record(tenant_id, device_id, result)
+        return not result.error
 
     async def pass_to_messenger(
         self, tx: Transaction, member: Recipient, notification: Notification
@@ -189,6 +198,14 @@ class AlertSender:
                 else update(push_subscriptions).filter_by(**device).values(outcome)
             )
             await tx.commit()
+
+        watch = service_watch(self.database)
+        call = ServiceCall(tenant_id, OutsideService.PUSH, subject_id=device_id)
+        if is_temporary or result.status in _TOKEN_REJECTED:
+            await watch.record(call, cause_of_status(result.status))
+        else:
+            await watch.clear(call)
+
         if is_temporary:
             raise PushServiceUnavailable(retry_after=result.retry_after)
 
@@ -221,6 +238,8 @@ async def _write(
                 is_test = order.is_test
                 if alert.kind is not AlertKind.PAYMENT_PROOF:
                     amount = format_money(Money(order.total, order.currency), member.language)
+                elif order.proof_at is None:  # the bank or a colleague has checked it
+                    return None
                 elif order.due_now:
                     amount = format_money(Money(order.due_now, order.currency), member.language)
             elif proof := (await tx.connection.execute(_UNMATCHED_PROOF, subject)).first():
@@ -233,7 +252,11 @@ async def _write(
             name = await tx.connection.scalar(_PAUSED_BROADCAST, subject)
             url = f"/console/broadcasts/{alert.subject_id}"
         case AlertKind.LOW_STOCK:
-            name, amount = (await tx.connection.execute(_VARIANT, subject)).first() or (None, "")
+            variant = (await tx.connection.execute(_VARIANT, subject)).mappings().first()
+            if variant is None:
+                return None
+            name = variant["name"]
+            amount = to_unit(variant).format(variant["available"], member.language)
             url = "/console/products/stock"
         case _:
             query = VisibilityFilter.by(member.viewer).query(_CUSTOMER)
@@ -278,6 +301,8 @@ async def _write_of_work(
         customer = {"tenant": tx.tenant_id, "id": first.customer_id}
         names = (first.number, await tx.connection.scalar(_CUSTOMER_NAME, customer))
         title = f"{title}: {' '.join(filter(None, names))}".removesuffix(": ")
+        if kind is TICKETS:
+            body = await _ticket_subject(tx, first.id, member.language)
     if work.is_overdue:
         title = f"{OVERDUE_MARK[member.language]} {title}"
     if first.is_test:
@@ -285,3 +310,12 @@ async def _write_of_work(
     return Notification(
         title=title, body=f"{member.shop}: {body}", url=url, lang=member.language, tag=tag
     )
+
+
+async def _ticket_subject(tx: Transaction, ticket_id: UUID, language: Language) -> str:
+    query = select(*tickets.c["subject", "system_text"])
+    found = await tx.connection.execute(query.filter_by(tenant_id=tx.tenant_id, id=ticket_id))
+    subject, system_text = found.one()
+    if system_text and system_text["code"] in TEXTS:
+        return subject_in(language, SystemText(**system_text))
+    return str(subject)

@@ -50,6 +50,8 @@ _NOT_ACTIVATED: Final = "40002002"
 _NO_SERVICE: Final = ("40001001", "40001010")
 """The postal code is not served, or no courier goes there."""
 _NO_TRACKING: Final = ("40003001", "40003002", "40003003")
+_NO_BALANCE: Final = "sufficient balance"
+"""Part of the message, because this error has no code."""
 _NO_ORDER: Final = "40002057"
 _REFERENCE_USED: Final = "40002060"
 _MAY_BE_BOOKED: Final = ("40002040", "40002059", "40002999", _REFERENCE_USED)
@@ -204,6 +206,8 @@ class BiteshipClient:
             raise CouriersUnavailable from error
         if body.get("success") is True or body.get("code") in expected:
             return body
+        if _NO_BALANCE in read_text(body, "error").lower():
+            raise _error_with_message(CouriersUnavailable, body, is_balance_empty=True)
         raise _error_with_message(CouriersUnavailable, body)
 
     async def _send(
@@ -231,10 +235,10 @@ class BiteshipClient:
         return response.body
 
 
-def _error_with_message(kind: type[DomainError], body: dict[str, Any]) -> DomainError:
+def _error_with_message(kind: type[DomainError], body: dict[str, Any], **data: Any) -> DomainError:
     # An empty balance has no code, so the message is the only explanation.
     reason = tidy_line(str(body.get("error")))
-    return kind(Detail("Biteship says: %(reason)s", reason=reason), reason=reason)
+    return kind(Detail("Biteship says: %(reason)s", reason=reason), reason=reason, **data)
 
 
 def _order(request: BookingRequest) -> dict[str, object]:

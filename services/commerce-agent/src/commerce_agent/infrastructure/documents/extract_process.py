@@ -1,6 +1,7 @@
 """The program that extracts one document: bytes on standard input, JSON on standard output.
 
-The variable ``EXTRACT_OPTIONS`` holds the keyword arguments of `extract`, as JSON.
+The variable ``EXTRACT_OPTIONS`` holds the keyword arguments of `extract`, as JSON. With
+``split`` instead, a PDF's pages without text are returned as pictures.
 """
 
 import json
@@ -9,7 +10,7 @@ import resource
 import sys
 from contextlib import suppress
 from dataclasses import asdict
-from typing import Final
+from typing import Any, Final
 
 from commerce_agent.domain.value_objects.knowledge import (
     READ_TIMEOUT_SECONDS,
@@ -32,12 +33,20 @@ def main() -> None:
     sys.setrecursionlimit(20_000)  # unclosed tags nest old pages thousands deep
     options = json.loads(os.environ.get("EXTRACT_OPTIONS", "{}"))
     try:
-        result = asdict(extract(sys.stdin.buffer.read(), **options))
+        result = _read(sys.stdin.buffer.read(), options)
     except UnreadableDocument as error:
         result = {"error": error.reason}
     except MemoryError:
         result = {"error": ReadFailure.TOO_COMPLEX}
     json.dump(result, sys.stdout)
+
+
+def _read(content: bytes, options: dict[str, str]) -> dict[str, Any]:
+    if "split" not in options:
+        return asdict(extract(content, **options))
+    from commerce_agent.infrastructure.documents.pdf_pages import split_pdf  # loads PDFium
+
+    return split_pdf(content)
 
 
 if __name__ == "__main__":

@@ -3,16 +3,18 @@
 import asyncio
 import os
 import sys
+from base64 import b64decode
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import timedelta
-from typing import Final
+from typing import Any, Final
 
 import httpx2
 import orjson
 import structlog
 
 from commerce_agent.application.ports.documents import Document
+from commerce_agent.application.ports.imports.list_reader import PdfContent
 from commerce_agent.domain.entities.knowledge import ReadWarning
 from commerce_agent.domain.value_objects.knowledge import (
     MAX_FILE_BYTES,
@@ -42,7 +44,7 @@ log = structlog.get_logger()
 
 
 class IsolatedDocumentReader:
-    """Implements `DocumentReader`. ``allow_hosts`` is OUTBOUND_ALLOW_HOSTS."""
+    """Implements `DocumentReader` and `PdfReader`. ``allow_hosts`` is OUTBOUND_ALLOW_HOSTS."""
 
     def __init__(
         self, allow_hosts: Sequence[str] = (), *, timeout: float = READ_TIMEOUT_SECONDS
@@ -72,13 +74,22 @@ class IsolatedDocumentReader:
                 raise UnreadableDocument(ReadFailure.PAGE_EMPTY) from error
             raise
 
+    async def read_pdf(self, content: bytes) -> PdfContent:
+        result = await self._result(content, {"split": "pages"})
+        pictures = [b64decode(picture) for picture in result["pictures"]]
+        return PdfContent(result["text"], pictures, result["pages_skipped"])
+
     async def _extract(self, content: bytes, **options: str) -> Document:
+        result = await self._result(content, options)
+        warnings = tuple(map(ReadWarning, result["warnings"]))
+        return Document(result["text"], result["title"], warnings)
+
+    async def _result(self, content: bytes, options: dict[str, str]) -> Any:
         async with self._slots:
             result = orjson.loads(await self._run(content, orjson.dumps(options).decode()))
         if "error" in result:
             raise UnreadableDocument(ReadFailure(result["error"]))
-        warnings = tuple(map(ReadWarning, result["warnings"]))
-        return Document(result["text"], result["title"], warnings)
+        return result
 
     async def _download(self, url: str) -> tuple[bytes, str, str]:
         """Return the body, its charset and its URL. The client checks each redirect's address."""

@@ -34,7 +34,7 @@ def read_csv(text: str) -> Table:
         lines = lines[1:]
     else:
         separator = max(_SEPARATORS, key=partial(_fit, lines))
-    return Table(partial(_records, lines, separator), separator=separator)
+    return Table(partial(_records, lines, separator), separator=separator, lines=lines)
 
 
 def _fit(lines: Sequence[str], separator: str) -> tuple[float, int]:

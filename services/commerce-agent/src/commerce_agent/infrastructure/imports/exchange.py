@@ -88,7 +88,8 @@ def read_rows(folder: Path) -> Iterator[SheetRow]:
     with (folder / _ROWS).open("rb") as file:
         for row in map(orjson.loads, file):
             cells = {k: Decimal(v) if k in _NUMBERS else v for k, v in row["cells"].items()}
-            yield SheetRow(row["number"], cells, [RowError(**each) for each in row["faults"]])
+            faults = [RowError(**fault) for fault in row["faults"]]
+            yield SheetRow(row["number"], cells, faults, row["part"])
 
 
 def write_report(folder: Path, report: FileReport) -> None:
@@ -107,6 +108,7 @@ def read_report(folder: Path) -> FileReport:
         raise _ERRORS[result["error"]](Detail.restore(**result["detail"]), **result["data"])
     lists = {
         "columns_read": ColumnRead,
+        "suggestions": ColumnRead,
         "columns_not_read": NotRead,
         "sheets_not_read": NotRead,
         "warnings": FileWarning,

@@ -37,3 +37,8 @@ def read_tables(data: bytes, warnings: Warnings, *, encoding: str | None = None)
     text = decode(data, encoding, warnings)
     is_vcard = re.match(r"\s*BEGIN:VCARD", text, re.IGNORECASE)
     return [read_vcards(text) if is_vcard else read_csv(text)]
+
+
+def text_of(data: bytes) -> str | None:
+    """Decode a text file; ``None`` for a workbook. Raises `UnreadableFile`."""
+    return None if data.startswith(_WORKBOOKS) else decode(data, None, Warnings())

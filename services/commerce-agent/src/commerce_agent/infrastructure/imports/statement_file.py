@@ -1,4 +1,4 @@
-"""Open a bank statement, which may be locked, a PDF, or a CSV file inside one column."""
+"""Open a statement's tables, which may be in a locked workbook, or a CSV file inside one column."""
 
 import io
 from collections.abc import Iterator
@@ -22,11 +22,6 @@ _DEFAULT_PASSWORD: Final = "VelvetSweatshop"  # noqa: S105
 
 def read_statement_tables(data: bytes, request: ParseRequest, warnings: Warnings) -> list[Table]:
     """Read the tables. Raises `UnreadableFile`, `PasswordRequired`, `WrongFilePassword`."""
-    if data[:200].lstrip().startswith(b"%PDF"):
-        raise UnreadableFile(
-            "A PDF cannot be read. Download the statement as CSV or Excel instead: from KlikBCA,"
-            " from Livin' by Mandiri, or from the internet banking of BRI, BNI or your bank."
-        )
     if data.startswith(COMPOUND_FILE):
         data = _unlocked(data, request.password)
     tables = read_tables(data, warnings, encoding=request.options.encoding)

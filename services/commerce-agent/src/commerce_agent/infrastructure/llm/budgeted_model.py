@@ -38,7 +38,7 @@ class MeteredCaller(ModelCaller):
 
     def __init__(self, live: ModelCaller, usage: ModelUsage, *, is_spare: bool) -> None:
         super().__init__(
-            live._factory,
+            live.factory,
             CircuitBreakerRegistry() if is_spare else live._registry,
             live._settings,
             limiter=SpareCapacity(live.limiter) if is_spare else live.limiter,

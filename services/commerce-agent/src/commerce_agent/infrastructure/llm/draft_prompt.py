@@ -153,7 +153,7 @@ def _distinct(results: Sequence[Any]) -> list[Any]:
 
 def _variant(fact: ProductFact) -> dict[str, Any]:
     """Describe a variant that has no card, without what its product's entry says."""
-    values = asdict(fact)
+    values = asdict(fact) | {"unit": fact.unit.name}
     del values["name"], values["description"]
     return {name: value for name, value in values.items() if value or name == "stock"}
 

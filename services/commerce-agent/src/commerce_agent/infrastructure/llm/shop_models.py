@@ -1,7 +1,7 @@
 """Describes and probes a shop's models, for the check of their health."""
 
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Final
 
 from langchain_core.messages import HumanMessage
@@ -14,7 +14,9 @@ from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.known_models import service_of, successor_of
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
+from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
 from llm_worker.infrastructure.llm.model_call import ModelCaller
+from llm_worker.infrastructure.llm.providers.retirement import fetch_retirement_date
 from llm_worker.infrastructure.price_list import load_price_list, retires_on
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId
@@ -48,6 +50,11 @@ class LiveShopModels:
             successor=successor_of(service, str(config.model)),
         )
 
+    async def ask_retirement(self, tenant_id: TenantId, name: str) -> date | None:
+        settings = await self.settings.of(tenant_id)
+        config = settings.chain(name, prompt_tokens=0)[0]
+        return await fetch_retirement_date(self.caller.factory, config)
+
     async def probe(self, tenant_id: TenantId, name: str) -> ProbeResult:
         settings = await self.settings.of(tenant_id)
         try:
@@ -69,6 +76,9 @@ class LiveShopModels:
 
     async def _probe(self, tenant_id: TenantId, config: LLMConfig) -> ProbeResult:
         caller = MeteredCaller(self.caller, ModelUsage(self.database, tenant_id), is_spare=True)
+        # If it waited for spare capacity, a busy hour would look like an unreachable provider.
+        caller.limiter = ConcurrencyLimiter(1)
+
         chain = [replace(config, min_answer_length=1)]
         try:
             await caller.call_recorded(

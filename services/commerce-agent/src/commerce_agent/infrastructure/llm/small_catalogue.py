@@ -8,8 +8,8 @@ from typing import Final
 from commerce_agent.application.agent_tools.products.variants import Interest
 from commerce_agent.application.ports.turns.shop_agent import Turn
 from commerce_agent.application.ports.turns.small_catalogue import ListedVariant
-from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.untrusted import neutralize
+from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.replies import ProductFact
 
 _HEADING: Final = (
@@ -52,17 +52,33 @@ def _fact(variant: ListedVariant) -> ProductFact:
     return ProductFact(
         name=variant.product,
         variant=variant.name,
-        price=variant.price.amount,
-        stock=variant.stock,
-        is_made_to_order=variant.stock is None,
+        price=variant.unit.whole_price(variant.price).amount,
+        stock=None if variant.stock is None else variant.unit.to_number(variant.stock),
+        is_made_to_order=variant.stock_mode is StockMode.MADE_TO_ORDER,
+        is_not_counted=variant.stock_mode is StockMode.NOT_COUNTED,
+        unit=variant.unit,
+        holds=variant.pack_unit.to_number(variant.pack_count),
     )
+
+
+def _offer_text(variant: ListedVariant, language: str) -> str:
+    unit = variant.unit
+    remarks = []
+    if unit.is_divisible:
+        remarks.append(f"quantity in steps of {unit.step}")
+    if variant.pack_count:
+        remarks.append(f"holds {variant.pack_unit.format(variant.pack_count, language)}")
+    if variant.stock == 0:
+        remarks.append("sold out" if variant.stock_mode is StockMode.COUNTED else "sold out today")
+
+    price = unit.format_price(variant.price, language)
+    return f"{price} ({', '.join(remarks)})" if remarks else price
 
 
 def _product_line(variants: Sequence[ListedVariant], language: str) -> str:
     names: dict[str, list[str]] = {}
     for variant in variants:
-        sold_out = " (sold out)" if variant.stock == 0 else ""
-        names.setdefault(format_money(variant.price, language) + sold_out, []).append(variant.name)
+        names.setdefault(_offer_text(variant, language), []).append(variant.name)
     prices = "; ".join(f"{', '.join(each)} {price}" for price, each in names.items())
     mark = "*" if any(each.has_terms for each in variants) else ""
     return " ".join(neutralize(f"- {variants[0].product}{mark}: {prices}").split())

@@ -11,10 +11,7 @@ import structlog
 from langchain_core.tools import BaseTool, StructuredTool
 from pydantic import ValidationError
 
-from commerce_agent.application.agent_tools.confirmation import (
-    agreed_recap,
-    unquoted_customer_text,
-)
+from commerce_agent.application.agent_tools.confirmation import agreed_recap, unquoted_customer_text
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
     AskCancellation,
@@ -30,6 +27,7 @@ from commerce_agent.application.agent_tools.context import (
 from commerce_agent.application.agent_tools.custom_tools import CALL_CUSTOM_TOOL
 from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     Effect,
@@ -41,7 +39,8 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Turn,
 )
 from commerce_agent.application.services.turns import journal_view as view
-from commerce_agent.domain.entities.orders.errors import BadQuantity
+from commerce_agent.domain.entities.orders.errors import BadQuantity, BelowMinimum
+from commerce_agent.domain.services.catalogue.option_choice import UnknownOption
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.replies import Question, TurnFacts
@@ -372,9 +371,18 @@ def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
 
 
 def error_data(error: DomainError) -> dict[str, object]:
-    """Return the error data that the model may see: plain values, no ids."""
+    """Return the error data that the model may see: plain values in whole units, no ids."""
     data = error.data | ({"note": _LIMIT_NOTE} if isinstance(error, BadQuantity) else {})
-    return {name: value for name, value in data.items() if isinstance(value, str | int | list)}
+    if isinstance(error, OutOfStock):
+        counts = data.keys() & {"wanted", "available"}
+        data |= {name: error.unit.to_number(data[name]) for name in counts}
+    if isinstance(error, BelowMinimum):
+        data["quantity"] = error.unit.to_number(error.steps)
+    if isinstance(error, UnknownOption):
+        data["note"] = "For a double, give the choice twice."
+    return {
+        name: value for name, value in data.items() if isinstance(value, str | int | float | list)
+    }
 
 
 def _check_readable(request: ToolRequest) -> None:

@@ -21,10 +21,13 @@ from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.sandbox_client import SandboxClient
 from commerce_agent.infrastructure.payment.sandbox_payments import SqlSandboxPayments
+from commerce_agent.infrastructure.payment.watched_gateway import WatchedGateway
 from commerce_agent.infrastructure.payment.xendit_client import XenditClient
 from commerce_agent.infrastructure.payment.xendit_payments_client import XenditPaymentsClient
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.config.settings import PlatformSettings
+from shared.health.service_calls import UNWATCHED, OutsideService, ServiceCall, ServiceWatch
+from shared.health.service_failures import service_watch
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -82,7 +85,11 @@ class PaymentProviders:
                     is_production=account.is_production,
                     server=self.xendit_server,
                 )
-                return XenditPaymentsClient(invoices=invoices, uses_invoices=account.uses_invoices)
+                return XenditPaymentsClient(
+                    invoices=invoices,
+                    uses_invoices=account.uses_invoices,
+                    has_invoice_fallback=account.has_invoice_fallback,
+                )
             case PaymentProvider.SANDBOX:
                 return SandboxClient(
                     self.sandbox,
@@ -103,6 +110,7 @@ class StoredPaymentGateways:
     providers: PaymentProviders
     has_sandbox: bool
     """If true, a shop without a payment account gets a sandbox account."""
+    watch: ServiceWatch = UNWATCHED
 
     async def default(self, tenant_id: TenantId) -> PaymentAccount | None:
         if self.has_sandbox:
@@ -116,7 +124,14 @@ class StoredPaymentGateways:
         return self.providers.connect(keys)
 
     async def open(self, tenant_id: TenantId, account_id: PaymentAccountId) -> PaymentGateway:
-        return self.providers.connect(await self.accounts.keys_of(tenant_id, account_id))
+        keys = await self.accounts.keys_of(tenant_id, account_id)
+        gateway = self.providers.connect(keys)
+        if keys.provider is PaymentProvider.SANDBOX:
+            return gateway
+
+        name = keys.provider.title()
+        call = ServiceCall(tenant_id, OutsideService.PAYMENTS, subject_id=account_id, name=name)
+        return WatchedGateway(gateway, self.watch, call)
 
 
 _PROVIDER_HOSTS = (
@@ -145,4 +160,5 @@ async def open_payment_gateways(
                 xendit_server=settings.payments.xendit_server_url,
             ),
             has_sandbox=settings.http.simulator_enabled,
+            watch=service_watch(database),
         )

@@ -31,6 +31,7 @@ from commerce_agent.infrastructure.payment.xendit_payments_wire import (
     read_code,
     read_payment_event,
     session_body,
+    session_ends,
 )
 from commerce_agent.infrastructure.payment.xendit_refunds import XenditRefunds
 from shared.kernel.money import Money
@@ -67,6 +68,8 @@ class XenditPaymentsClient:
     invoices: XenditClient
     uses_invoices: bool
     """New links are invoices. Codes are payment requests in any case."""
+    has_invoice_fallback: bool = True
+    """A link becomes an invoice if its currency or the account has no sessions."""
 
     @property
     def is_production(self) -> bool:
@@ -83,20 +86,11 @@ class XenditPaymentsClient:
             if response.status >= 400:
                 raise ProviderRefused(reason=error_reason(response))
             return read_code(response.body, page.method)
-        if self.uses_invoices or page.amount.currency not in COUNTRIES:
+        if self.uses_invoices:
             return await self.invoices.create_transaction(page)
-        response = await self._api.request("POST", "/sessions", json=session_body(page))
-        # Sessions have an undocumented maximum lifetime; an invoice may last a year.
-        is_too_long = response.status == 400 and "expir" in error_reason(response).lower()
-        if is_too_long or response.status == 404:  # 404: this account has no sessions
-            return await self.invoices.create_transaction(page)
-        if response.status >= 400:
-            raise ProviderRefused(reason=error_reason(response))
-        url = read_text(response.body, "payment_link_url")
-        session_id = read_id(response.body, "payment_session_id")
-        if not url or not session_id:
-            raise ProviderUnavailable("Xendit created a session but returned no URL")
-        return Transaction(url=url, provider_id=session_id)
+        if page.amount.currency not in COUNTRIES:
+            return await self._fall_back(page, f"No payment sessions in {page.amount.currency}")
+        return await self._create_session(page)
 
     async def check_transaction_status(
         self, reference: str, provider_id: str = ""
@@ -187,7 +181,38 @@ class XenditPaymentsClient:
             is_requested_here = "key" in read_nested(data, "metadata")
             if not is_requested_here:  # its reference_id is arbitrary
                 return Notification("", request_id)
-        return self.invoices.parse_notification(headers, body)
+
+        notification = self.invoices.parse_notification(headers, body)
+        if notification.reference and not (self.uses_invoices or self.has_invoice_fallback):
+            # With its id, an invoice that was made elsewhere would be looked up in the legacy API.
+            return replace(notification, provider_id="")
+        return notification
+
+    async def _create_session(self, page: PaymentPage) -> Transaction:
+        for closes_at in session_ends(page):
+            body = session_body(replace(page, closes_at=closes_at))
+            response = await self._api.request("POST", "/sessions", json=body)
+            is_expiry_refused = response.status == 400 and "expir" in error_reason(response).lower()
+            if not is_expiry_refused:
+                break
+
+        if response.status == 404:
+            return await self._fall_back(page, "Ask Xendit to switch on payment sessions")
+        if response.status >= 400:
+            raise ProviderRefused(reason=error_reason(response))
+
+        url = read_text(response.body, "payment_link_url")
+        session_id = read_id(response.body, "payment_session_id")
+        if not url or not session_id:
+            raise ProviderUnavailable("Xendit created a session but returned no URL")
+        return Transaction(url=url, provider_id=session_id, closes_at=closes_at)
+
+    async def _fall_back(self, page: PaymentPage, reason: str) -> Transaction:
+        """Create an invoice in place of a session, or raise `ProviderRefused` with ``reason``."""
+        if not self.has_invoice_fallback:
+            raise ProviderRefused(reason=reason)
+        invoice = await self.invoices.create_transaction(page)
+        return replace(invoice, is_invoice_fallback=True)
 
     def _is_invoice(self, provider_id: str) -> bool:
         if not provider_id:

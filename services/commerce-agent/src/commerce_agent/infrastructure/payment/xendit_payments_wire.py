@@ -28,9 +28,19 @@ COUNTRIES: Final[Mapping[str, str]] = {
 
 _MIN_SESSION_LIFETIME: Final = timedelta(minutes=11)
 """A shorter session may be refused. The status sync cancels it at the page's closing time."""
+_SHORTER_LIFETIMES: Final = (timedelta(hours=24), timedelta(hours=6), timedelta(hours=1))
+_USUAL_LIFETIME: Final = timedelta(minutes=30)
+"""That of the sessions in Xendit's examples. It also serves if an expiry was too soon."""
 _MARK: Final = "platform_reference"
 """The metadata key that marks a session or request as made here."""
 _SUFFIXED_REFERENCE: Final = re.compile(r"([A-Za-z0-9-]+-[A-Z0-9]{4}-[A-Z]+)_.+")
+
+
+def session_ends(page: PaymentPage) -> list[datetime]:
+    """Return the expiries to ask for in turn, because Xendit documents no longest session."""
+    ends = (page.opens_at + lifetime for lifetime in _SHORTER_LIFETIMES)
+    earlier = [end for end in ends if end < page.closes_at]
+    return [page.closes_at, *earlier, page.opens_at + _USUAL_LIFETIME]
 
 
 def session_body(page: PaymentPage) -> dict[str, Any]:

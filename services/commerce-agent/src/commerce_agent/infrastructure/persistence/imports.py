@@ -1,11 +1,13 @@
 """SQL storage for background imports."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import cache
 from uuid import UUID
 
 from pydantic import TypeAdapter
 from sqlalchemy import (
+    ARRAY,
     Column,
     ColumnElement,
     Integer,
@@ -23,12 +25,14 @@ from sqlalchemy import (
 
 from commerce_agent.application.ports.imports.import_store import (
     LIFETIME,
+    MAX_READING_SILENCE,
     MAX_SILENCE,
     ImportFailure,
     ImportNotFound,
     ImportRun,
     ImportState,
 )
+from commerce_agent.application.tasks import list_reading_task
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
@@ -44,6 +48,7 @@ import_runs = Table(
     Column("file", LargeBinary),
     Column("run", LargeBinary, nullable=False),
     timestamp_column("updated_at", now=True),
+    Column("pictures", ARRAY(LargeBinary)),
     PrimaryKeyConstraint("tenant_id", "id"),
 )
 """Files in the import wizard, deleted after a day.
@@ -62,10 +67,18 @@ class SqlImportStore:
     def __init__(self, database: Database) -> None:
         self._database = database
 
-    async def add(self, run: ImportRun, file: bytes) -> None:
-        row = {"tenant_id": run.tenant_id, "id": run.id, "kind": run.kind, "file": file}
+    async def add(self, run: ImportRun, file: bytes, pictures: Sequence[bytes] = ()) -> None:
+        row = {
+            "tenant_id": run.tenant_id,
+            "id": run.id,
+            "kind": run.kind,
+            "file": file,
+            "pictures": list(pictures) or None,
+        }
         async with Transaction(self._database, run.tenant_id) as tx:
             await tx.connection.execute(insert(import_runs).values(row | _columns(run)))
+            if run.is_being_read:
+                await tx.enqueue(list_reading_task(run.id))
             await tx.commit()
 
     async def get(self, tenant_id: TenantId, run_id: UUID) -> ImportRun:
@@ -78,7 +91,8 @@ class SqlImportStore:
             raise ImportNotFound
         stored, silence = row
         run = _codec().validate_json(stored)
-        if run.state.is_running and silence > MAX_SILENCE:
+        max_silence = MAX_READING_SILENCE if run.is_being_read else MAX_SILENCE
+        if run.state.is_running and silence > max_silence:
             return replace(run, state=ImportState.FAILED, failure=_INTERRUPTED)
         return run
 
@@ -91,11 +105,41 @@ class SqlImportStore:
         )
         async with Transaction(self._database, run.tenant_id) as tx:
             file: bytes | None = await tx.connection.scalar(statement)
+            if file is not None and run.is_being_read:
+                await tx.enqueue(list_reading_task(run.id))
             await tx.commit()
         return file
 
     async def save(self, run: ImportRun) -> None:
-        columns = _columns(run) | ({"file": None} if run.state is ImportState.DONE else {})
+        if run.state is ImportState.DONE:
+            await self._update(replace(run, reading=None), file=None, pictures=None)
+        else:
+            await self._update(run)
+
+    async def file(self, run: ImportRun) -> bytes:
+        return await self._content(run, import_runs.c.file) or b""
+
+    async def picture(self, run: ImportRun, position: int) -> bytes:
+        is_known = run.reading is not None and 0 <= position < run.reading.pictures
+        picture = (
+            await self._content(run, import_runs.c.pictures[position + 1]) if is_known else None
+        )
+        if picture is None:
+            raise ImportNotFound
+        return picture
+
+    async def replace_upload(self, run: ImportRun, file: bytes, pictures: Sequence[bytes]) -> None:
+        await self._update(run, file=file, pictures=list(pictures))
+
+    async def _content(self, run: ImportRun, column: ColumnElement[bytes]) -> bytes | None:
+        query = select(column).where(
+            import_runs.c.tenant_id == run.tenant_id, import_runs.c.id == run.id
+        )
+        async with Transaction(self._database, run.tenant_id) as tx:
+            return (await tx.connection.execute(query)).scalar_one_or_none()
+
+    async def _update(self, run: ImportRun, **upload: object) -> None:
+        columns = _columns(run) | upload
         async with Transaction(self._database, run.tenant_id) as tx:
             await tx.connection.execute(
                 update(import_runs).where(_at_attempt(run, run.attempt)).values(columns)
@@ -117,7 +161,8 @@ def _codec() -> TypeAdapter[ImportRun]:
 
 
 def _columns(run: ImportRun) -> dict[str, object]:
-    return {"attempt": run.attempt, "run": _codec().dump_json(run), "updated_at": _NOW}
+    stored = _codec().dump_json(run, exclude=None if run.reading else {"reading"})
+    return {"attempt": run.attempt, "run": stored, "updated_at": _NOW}
 
 
 def _at_attempt(run: ImportRun, attempt: int) -> ColumnElement[bool]:

@@ -37,6 +37,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
+from commerce_agent.infrastructure.persistence.catalogue.values import to_unit
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -120,7 +121,7 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
         query = (
             select(
                 list_prices,
-                *variants.c["product_id", "sku", "currency"],
+                *variants.c["product_id", "sku", "currency", "unit", "steps_per_unit"],
                 variants.c.price.label("regular_price"),
                 func.trim(products.c.name + " " + variants.c.name).label("name"),
             )
@@ -134,9 +135,14 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
                 row,
                 price=Money(row["price"], row["currency"]),
                 regular_price=Money(row["regular_price"], row["currency"]),
+                unit=to_unit(row),
             )
             for row in (await self._connection.execute(query)).mappings()
         ]
+
+    async def prices_of(self, variant_id: VariantId) -> dict[PriceListId, int]:
+        query = select(list_prices).where(*self._own(list_prices, variant_id=variant_id))
+        return {row.price_list_id: row.price for row in await self._connection.execute(query)}
 
     async def set_prices(
         self, list_id: PriceListId, prices: Mapping[VariantId, int | None]

@@ -33,6 +33,7 @@ from commerce_agent.application.tasks import (
     turn_task,
 )
 from commerce_agent.infrastructure.persistence.bank_feeds.store import FEEDS_TO_POLL
+from commerce_agent.infrastructure.persistence.catalogue.sellable import in_stock_sql
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
@@ -168,7 +169,7 @@ _DUE_FOLLOW_UPS = text(
         JOIN products p ON p.tenant_id = w.tenant_id AND p.id = w.product_id AND p.active
         JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
         WHERE w.state = 'waiting' AND v.id = coalesce(w.variant_id, v.id)
-          AND v.active AND (v.on_hand > v.reserved OR NOT v.track_stock)) f
+          AND v.active AND {in_stock_sql("v")}) f
     WHERE {_has_no_task("f", "'follow_up.due'")}
     ORDER BY f.due_at LIMIT :most
     """
@@ -267,6 +268,12 @@ _CHANNELS = text(
     " WHERE c.kind = ANY(:kinds) AND c.active AND t.status = 'active' ORDER BY c.tenant_id, c.id"
 ).bindparams(kinds=kinds_with(lambda channel: channel.history))
 _CHANNELS_WITH_TEMPLATES = _CHANNELS.bindparams(kinds=kinds_with(lambda each: each.templates))
+_CHANNELS_TO_REPAIR = text(
+    "SELECT c.tenant_id, c.id FROM channels c JOIN tenants t ON t.id = c.tenant_id"
+    " WHERE (c.kind = ANY(:kinds) OR c.heard_until IS NOT NULL) AND c.active"
+    " AND t.status = 'active' ORDER BY c.tenant_id, c.id"
+).bindparams(kinds=kinds_with(lambda channel: channel.history))
+_ORDER_TIMERS = text(f"({_EXPIRED_RESERVATIONS.text}) UNION ALL ({_STALE_COLLECTIONS.text})")
 
 _TaskOf: TypeAlias = Callable[[Row[Any]], Task]
 _LOST_WORK: Final[Sequence[tuple[Executable, _TaskOf]]] = (
@@ -274,8 +281,7 @@ _LOST_WORK: Final[Sequence[tuple[Executable, _TaskOf]]] = (
     (_TURNS, lambda row: turn_task(row.id)),
     (_SENDS, lambda row: send_task(row.id, row.conversation_id, row.seq)),
     (_CALLBACKS, lambda row: webhook_delivery_task(row.job_id, row.id)),
-    (_EXPIRED_RESERVATIONS, expiry_task),
-    (_STALE_COLLECTIONS, expiry_task),
+    (_ORDER_TIMERS, expiry_task),
     (_PAYMENTS, lambda row: check_task(row.id)),
     (_SHIPMENTS, lambda row: shipment_task(row.id)),
     (_TICKETS, clock_task),
@@ -333,8 +339,8 @@ class SqlSweeper:
         return len(found)
 
     async def look_after_channels(self) -> int:
-        """Enqueue a history backfill for every WAHA channel, to find missed messages."""
-        return await self._enqueue_found(_CHANNELS, lambda row: repair_task(row.id))
+        """Enqueue a backfill for every WAHA channel, and for any other that has to catch up."""
+        return await self._enqueue_found(_CHANNELS_TO_REPAIR, lambda row: repair_task(row.id))
 
     async def check_sessions(self) -> int:
         """Enqueue a check of every WAHA session."""

@@ -7,11 +7,16 @@ from typing import Any, Self
 from commerce_agent.application.event_handlers import handle_events
 from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.bank_feeds import BankFeedStore
-from commerce_agent.application.ports.bank_lines import BankLineStore, BankMatchStore
+from commerce_agent.application.ports.bank_lines import (
+    BankLineStore,
+    BankMatchStore,
+    QrisSettlementStore,
+)
 from commerce_agent.application.ports.broadcasts import BroadcastRecipients
 from commerce_agent.application.ports.catalogue import Stock
 from commerce_agent.application.ports.channels import ChannelHistory
 from commerce_agent.application.ports.conversations.message_store import MessageStore
+from commerce_agent.application.ports.conversations.notice_store import NoticeStore
 from commerce_agent.application.ports.conversations.participants import Participants
 from commerce_agent.application.ports.conversations.private_contacts import PrivateContactStore
 from commerce_agent.application.ports.conversations.send_store import SendStore
@@ -77,6 +82,9 @@ from commerce_agent.infrastructure.persistence.ai_tests import SqlAiTestReposito
 from commerce_agent.infrastructure.persistence.alerts.recipients import SqlAlertPhones
 from commerce_agent.infrastructure.persistence.bank_feeds.store import SqlBankFeedStore
 from commerce_agent.infrastructure.persistence.bank_lines.candidates import SqlBankMatchStore
+from commerce_agent.infrastructure.persistence.bank_lines.qris_settlements import (
+    SqlQrisSettlementStore,
+)
 from commerce_agent.infrastructure.persistence.bank_lines.repository import SqlBankLineStore
 from commerce_agent.infrastructure.persistence.base.lazy import (
     LazyStore,
@@ -97,6 +105,7 @@ from commerce_agent.infrastructure.persistence.conversations.inbox import (
     SqlParticipants,
 )
 from commerce_agent.infrastructure.persistence.conversations.messages import SqlMessageStore
+from commerce_agent.infrastructure.persistence.conversations.notices import SqlNoticeStore
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import SqlSendStore
 from commerce_agent.infrastructure.persistence.conversations.repository import (
     SqlConversationRepository,
@@ -218,6 +227,7 @@ class SqlUnitOfWork:
     expenses: LazyStore[ExpenseRepository] = tenant_store(SqlExpenseRepository)
     money_accounts: LazyStore[MoneyAccountRepository] = tenant_store(SqlMoneyAccountRepository)
     bank_lines: LazyStore[BankLineStore] = tenant_store(SqlBankLineStore)
+    qris_settlements: LazyStore[QrisSettlementStore] = tenant_store(SqlQrisSettlementStore)
     bank_matches: LazyStore[BankMatchStore] = tenant_store(SqlBankMatchStore)
     courier_payouts: LazyStore[CourierPayoutRepository] = tenant_store(SqlCourierPayoutRepository)
     stock: LazyStore[Stock] = tenant_store(SqlStock)
@@ -235,6 +245,7 @@ class SqlUnitOfWork:
     messages: LazyStore[MessageStore] = tenant_store(SqlMessageStore)
     out_of_order: LazyStore[OutOfOrderEventStore] = tenant_store(SqlOutOfOrderEventStore)
     sends: LazyStore[SendStore] = LazyStore(lambda unit: SqlSendStore(unit.tx))
+    order_notices: LazyStore[NoticeStore] = LazyStore(lambda unit: SqlNoticeStore(unit.tx))
     notification_templates: LazyStore[NotificationTemplateStore] = tenant_store(
         SqlNotificationTemplateStore
     )

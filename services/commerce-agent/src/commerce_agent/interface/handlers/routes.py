@@ -18,6 +18,7 @@ from commerce_agent.application.services.inbound.image_matches import ImageMatch
 from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTranscription
 from commerce_agent.application.services.knowledge.documents import DocumentImport
 from commerce_agent.application.services.knowledge.search import EmbeddingUpdate
+from commerce_agent.application.services.notice_check import NoticeCheck
 from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.deal_follow_up import DealFollowUp
 from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
@@ -34,6 +35,7 @@ from commerce_agent.application.services.turns.turn_service import TurnService
 from commerce_agent.application.services.webhooks import CallbackService
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.value_objects.payments import PaymentProvider
+from shared.channels.notices import NOTICE_CHECK_TASK
 from shared.jobs import CALLBACK, DISPATCH_EVENTS
 from shared.messaging.port import Claim, Handle, Route
 from shared.persistence.unit_of_work import Transaction
@@ -99,6 +101,7 @@ def task_routes(
         tasks.TICKET_TASK: Route(handle=tickets.handle),
         tasks.CLOCK_TASK: Route(handle=inbox.handle),
         tasks.NOTIFICATION_TASK: Route(handle=notices.handle),
+        NOTICE_CHECK_TASK: _route(NoticeCheck(notices.uow, notices.announcements), join),
         tasks.FOLLOW_UP_TASK: Route(handle=follow_up.handle),
         tasks.DEAL_TASK: _route(DealFollowUp(notices.uow, notices.announcements), join),
         tasks.DUE_FOLLOW_UP_TASK: _route(due_follow_ups, join),
@@ -144,6 +147,14 @@ def reading_routes(readings: ReadingService, join: Join) -> dict[str, Route]:
     deadline = readings.deadline + _TURN_MARGIN
     route = _route(readings, join, deadline=deadline, is_background=True, max_at_once=8)
     return {tasks.READING_TASK: route}
+
+
+def list_reading_routes(reading: _Handler | None, join: Join) -> dict[str, Route]:
+    """Build the route of the task that reads an uploaded price list, in many model calls."""
+    if reading is None:
+        return {}
+    route = _route(reading, join, deadline=timedelta(hours=1), is_background=True, max_at_once=4)
+    return {tasks.LIST_READING_TASK: route}
 
 
 def bank_line_routes(lines: BankLineService) -> dict[str, Route]:

@@ -25,7 +25,10 @@ class JobDTO:
     template_name: str = "default-assistant"
     pipeline: Pipeline = Pipeline.SINGLE
     context: Mapping[str, Any] = field(default_factory=dict, repr=False)
-    needs_moderation: bool = False
+    needs_moderation: bool | None = False
+    """``None``: `JobSubmissions` applies JOB_DEFAULT_NEEDS_MODERATION."""
+    agent_config_name: str | None = None
+    fallback_on_error: bool = False
     variables: Mapping[str, Any] = field(default_factory=dict, repr=False)
     max_retries: int | None = None
     """``None``: JOB_DEFAULT_MAX_RETRIES."""
@@ -61,7 +64,9 @@ class JobDTO:
             pipeline=self.pipeline,
             context=self.context,
             variables=self.variables,
-            needs_moderation=self.needs_moderation,
+            needs_moderation=bool(self.needs_moderation),
+            agent_config_name=self.agent_config_name,
+            fallback_on_error=self.fallback_on_error,
             priority=self.priority,
             metadata=self.metadata,
             stream=self.stream,

@@ -1,8 +1,8 @@
 """Storage interface for ``Idempotency-Key`` requests and their responses."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Protocol
+from typing import Protocol, TypeAlias
 from uuid import UUID
 
 from shared.kernel.errors import Conflict, Invalid
@@ -24,6 +24,10 @@ class OutcomeUnknown(Conflict):
     message = (
         "The first request with this Idempotency-Key was interrupted. Check whether it took effect."
     )
+
+
+class KeyTaken(Exception):
+    """Another request stored the key first. This one must roll back and replay that one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -48,8 +52,35 @@ class StoredResponse:
     headers: Mapping[str, str] = field(default_factory=dict)
 
 
+@dataclass(frozen=True, slots=True)
+class KeyRecord:
+    """A key and its encrypted response, ready to be stored."""
+
+    attempt: IdempotentRequest
+    status: int
+    body: bytes = field(repr=False)
+
+
+KeyRecordFactory: TypeAlias = Callable[[StoredResponse], KeyRecord]
+"""Builds the record of one request's key. It does no I/O, so it can run in a transaction."""
+
+
 class IdempotencyStore(Protocol):
-    """A store of idempotency keys, which expire after one day."""
+    """A store of idempotency keys, which expire after one day.
+
+    Most requests claim their key with `begin` and end with `finish` or `forget`. Those that create
+    jobs call `find`, and commit a `KeyRecord` with the jobs, so a crash cannot separate the two.
+    """
+
+    async def find(self, attempt: IdempotentRequest) -> StoredResponse | None:
+        """Return an earlier request's response without claiming the key. Raises as `begin`."""
+        ...
+
+    async def record_factory(self, attempt: IdempotentRequest) -> KeyRecordFactory: ...
+
+    async def add(self, record: KeyRecord) -> None:
+        """Store the key of a request that changed nothing. Raises `KeyTaken`."""
+        ...
 
     async def begin(self, attempt: IdempotentRequest) -> StoredResponse | None:
         """Claim the key, or return the stored response of an earlier request.

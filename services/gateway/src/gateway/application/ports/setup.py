@@ -67,13 +67,16 @@ class SetupProgress:
     """An owner or admin gets alerts on a device or by WhatsApp."""
     shipping: bool = False
     """It has chosen what delivery costs."""
+    alert_route: bool = True
+    """An owner or admin can be told that the number is disconnected."""
 
     @property
     def steps(self) -> dict[str, bool]:
         """The checklist's steps in their order, and whether each is done."""
         later = "model catalogue knowledge alerts shipping payment test_order whatsapp"
         first = {"profile": self.profile and self.hours}
-        return first | {name: getattr(self, name) for name in later.split()}
+        steps = first | {name: getattr(self, name) for name in later.split()}
+        return steps | {"alerts": self.alerts and self.alert_route}
 
     @property
     def is_complete(self) -> bool:

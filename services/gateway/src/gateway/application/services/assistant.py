@@ -13,6 +13,7 @@ from typing import Any, Final
 import orjson
 from babel import Locale
 
+from commerce_agent.application.agent_tools.products.price_list import shown_variant
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.conversation_queries import (
     ConversationQueries,
@@ -96,7 +97,7 @@ class ReplyFacts:
 
 
 def _product(product: ProductRow, language: str) -> str:
-    variants = [(v.name, v.offer().price, v.in_stock) for v in product.variants[:_MAX_VARIANTS]]
+    variants = [shown_variant(variant, language) for variant in product.variants[:_MAX_VARIANTS]]
     return product_text(product.name, product.description[:_MAX_TEXT_LENGTH], variants, language)
 
 

@@ -10,9 +10,11 @@ from uuid import UUID
 from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
 from gateway.application.ports.cache_client import CacheClient
+from gateway.application.ports.idempotency import KeyRecord
 from gateway.application.ports.message_publisher import MessagePublisher
 from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, Job
 from gateway.domain.repositories.job_repository import JobAttempt, JobFilter, JobRepository
+from gateway.domain.repositories.job_retry_repository import JobRetryRepository
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.plain_json import validate_json_object
@@ -97,12 +99,7 @@ class JobService:
             BadLimit, BadCursor, InvalidData, InvalidTimestamp: a parameter is invalid.
         """
         validate_json_object(which.metadata, field="metadata", longest=_MAX_METADATA_SIZE)
-        for field, timestamp in (
-            ("created_from", which.created_from),
-            ("created_before", which.created_before),
-        ):
-            if timestamp is not None and not _is_storable(timestamp):
-                raise InvalidTimestamp(field=field)
+        validate_timestamps(created_from=which.created_from, created_before=which.created_before)
         paging = Paging(limit, cursor, at=parse_timestamp, id=JobId)
         after = (paging.after["at"], paging.after["id"]) if paging.after else None
         jobs = await self._job_repository.list(which, limit=paging.fetch_limit, after=after)
@@ -162,6 +159,12 @@ class JobService:
         job = (await self._job_repository.get(job_id)).copy_for_retry(at=self._now())
         await self._budget.check()
         return await self._enqueue(job)
+
+    async def retry_jobs(self, job_ids: Collection[JobId]) -> None:
+        """Submit a copy of each of these jobs that exists. Otherwise as `retry_job`."""
+        await self._budget.check()
+        jobs = await self._job_repository.find_all(job_ids)
+        await self._enqueue_all([job.copy_for_retry(at=self._now()) for job in jobs])
 
     async def submit_batch(
         self, dtos: Sequence[JobDTO], metadata: Mapping[str, Any] | None = None
@@ -240,7 +243,14 @@ class JobUnitOfWork(Protocol):
     """An open unit of work and its `JobService`."""
 
     @property
+    def retries(self) -> JobRetryRepository: ...
+
+    @property
     def jobs(self) -> JobService: ...
+
+    async def add_keys(self, *keys: KeyRecord) -> None:
+        """Store idempotency keys with the jobs. Raises `KeyTaken`."""
+        ...
 
     async def commit(self) -> None: ...
 
@@ -253,6 +263,13 @@ def _parse_attempt_number(text: str) -> int:
     if not 0 <= number < 2**31:
         raise ValueError("attempt number out of range")
     return number
+
+
+def validate_timestamps(**timestamps: datetime | None) -> None:
+    """Raise `InvalidTimestamp` for the first field that the database cannot compare."""
+    for field, timestamp in timestamps.items():
+        if timestamp is not None and not _is_storable(timestamp):
+            raise InvalidTimestamp(field=field)
 
 
 def _is_storable(timestamp: datetime) -> bool:

@@ -9,14 +9,15 @@ import asyncio
 import secrets
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
-from typing import Any, TypeAlias
+from typing import Any, NamedTuple, Protocol, TypeAlias
 
 import orjson
 
 from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
 from gateway.application.ports.cache_client import CacheClient
+from gateway.application.ports.idempotency import KeyRecord
 from gateway.application.services.job_service import InvalidBatch, JobUnitOfWorkFactory
 from gateway.application.ttl_cache import TtlCache
 from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, InvalidJob, Job, JobNotFound, Pipeline
@@ -45,6 +46,11 @@ class UnknownTemplate(Invalid):
     message = "There is no published template of this name."
 
 
+class UnknownAgentConfig(Invalid):
+    code = "unknown_agent_config"
+    message = "There is no published agent configuration of this name."
+
+
 class JobNameChecker:
     """Per-process name check with a cache.
 
@@ -56,7 +62,7 @@ class JobNameChecker:
         self._names: TtlCache[TenantId, LLMSettingNames] = TtlCache(read, ttl=_CACHE_TTL)
 
     async def check(self, tenant_id: TenantId, dto: JobDTO) -> None:
-        """Raise `UnknownModel` or `UnknownTemplate`; ``data['field']`` names the field."""
+        """Raise `UnknownModel`, `UnknownTemplate` or `UnknownAgentConfig`, with the ``field``."""
         if _unknown(dto, await self._names.get(tenant_id)) is None:
             return
         unknown = _unknown(dto, await self._names.get_newer(tenant_id, timedelta(0)))
@@ -67,17 +73,26 @@ class JobNameChecker:
 def _unknown(dto: JobDTO, names: LLMSettingNames) -> Invalid | None:
     if dto.config_name not in names.models:
         return UnknownModel(field="config_name")
+    if dto.agent_config_name is not None and dto.agent_config_name not in names.agents:
+        return UnknownAgentConfig(field="agent_config_name")
     # in the multi-agent pipeline each agent has its own template
     if dto.pipeline is Pipeline.SINGLE and dto.template_name not in names.templates:
         return UnknownTemplate(field="template_name")
     return None
 
 
-JobInserter: TypeAlias = Callable[[TenantId, Sequence[Job]], Awaitable[bool]]
-"""Commits new jobs, their events and their tasks in one statement.
+class JobInserter(Protocol):
+    async def __call__(self, tenant_id: TenantId, new: Sequence[Job], *keys: KeyRecord) -> bool:
+        """Commit new jobs with their events, tasks and idempotency keys in one statement.
 
-Returns false, and writes nothing, if the tenant's budget has to be checked first.
-"""
+        Returns false, and writes nothing, if the tenant's budget has to be checked first.
+        """
+        ...
+
+
+class _Submission(NamedTuple):
+    dto: JobDTO
+    key: KeyRecord | None
 
 
 class JobSubmissions:
@@ -94,32 +109,44 @@ class JobSubmissions:
         accept_freely: JobInserter,
         *,
         default_max_retries: int = DEFAULT_MAX_RETRIES,
+        default_needs_moderation: bool = False,
         now: Clock = utc_now,
         callback_hosts: AllowedHosts | None = None,
     ) -> None:
         self._callback_hosts = callback_hosts
         self._insert_jobs = accept_freely
         self._default_max_retries = default_max_retries
+        self._default_needs_moderation = default_needs_moderation
         self._now = now
         self._open_work = open_work
         self._names = names
-        self._batcher: Batcher[TenantId, JobDTO, JobStatusDTO] = Batcher(self._submit)
+        self._batcher: Batcher[TenantId, _Submission, JobStatusDTO] = Batcher(self._submit)
 
-    async def submit(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO:
-        """Submit a job. It is committed when this returns.
+    async def submit(
+        self, tenant_id: TenantId, dto: JobDTO, key: KeyRecord | None = None
+    ) -> JobStatusDTO:
+        """Submit a job. It is committed, together with its idempotency key, when this returns.
 
-        Raises: as `JobNameChecker.check` and `JobService.submit_job`.
+        Raises: `KeyTaken`, and as `JobNameChecker.check` and `JobService.submit_job`.
         """
+        dto = self._with_default_moderation(dto)
         await self._check(tenant_id, dto)
-        return await self._batcher.submit(tenant_id, dto)
+        return await self._batcher.submit(tenant_id, _Submission(dto, key))
 
     async def submit_batch(
-        self, tenant_id: TenantId, dtos: Sequence[JobDTO], metadata: Mapping[str, Any]
+        self,
+        tenant_id: TenantId,
+        dtos: Sequence[JobDTO],
+        metadata: Mapping[str, Any],
+        key_of: Callable[[BatchDTO], KeyRecord] | None = None,
     ) -> BatchDTO:
         """Submit jobs atomically. They are committed when this returns.
 
+        ``key_of`` builds the idempotency key to commit with them, which may raise `KeyTaken`.
+
         Raises: as `JobService.submit_batch`; an unknown model or template is an `InvalidBatch`.
         """
+        dtos = [self._with_default_moderation(dto) for dto in dtos]
         for index, dto in enumerate(dtos):
             try:
                 await self._check(tenant_id, dto)
@@ -127,8 +154,15 @@ class JobSubmissions:
                 raise InvalidBatch.by(error, index) from error
         async with self._open_work(tenant_id) as work:
             batch = await work.jobs.submit_batch(dtos, metadata)
+            if key_of:
+                await work.add_keys(key_of(batch))
             await work.commit()
         return batch
+
+    def _with_default_moderation(self, dto: JobDTO) -> JobDTO:
+        if dto.pipeline is Pipeline.MULTI and dto.needs_moderation is None:
+            return replace(dto, needs_moderation=self._default_needs_moderation)
+        return dto
 
     async def _check(self, tenant_id: TenantId, dto: JobDTO) -> None:
         hosts = self._callback_hosts
@@ -137,44 +171,58 @@ class JobSubmissions:
         await self._names.check(tenant_id, dto)
 
     async def _submit(
-        self, tenant_id: TenantId, dtos: Sequence[JobDTO]
+        self, tenant_id: TenantId, submissions: Sequence[_Submission]
     ) -> Sequence[JobStatusDTO | Exception]:
-        if len(dtos) > 1:
+        if len(submissions) > 1:
             try:
-                return await self._insert_directly(tenant_id, dtos) or await self._submit_many(
-                    tenant_id, dtos
-                )
+                inserted = await self._insert_directly(tenant_id, submissions)
+                return inserted or await self._submit_many(tenant_id, submissions)
             except DomainError:  # the tenant's budget or the database: it applies to all of them
                 raise
             except Exception:  # noqa: BLE001, S110 - submitting them one by one finds the cause
                 pass
-        return [await self._submit_one(tenant_id, dto) for dto in dtos]
+        return [await self._submit_one(tenant_id, dto, key) for dto, key in submissions]
 
     async def _insert_directly(
-        self, tenant_id: TenantId, dtos: Sequence[JobDTO]
+        self, tenant_id: TenantId, submissions: Sequence[_Submission]
     ) -> Sequence[JobStatusDTO]:
         """Insert all jobs in one statement, or none if one is invalid or a budget applies."""
         at = self._now()
         retries = self._default_max_retries
         try:
-            jobs = [dto.job(tenant_id, at=at, default_max_retries=retries) for dto in dtos]
+            jobs = [
+                dto.job(tenant_id, at=at, default_max_retries=retries) for dto, _ in submissions
+            ]
         except Invalid:
             return ()
-        accepted = await self._insert_jobs(tenant_id, jobs)
+
+        keys = [key for _, key in submissions if key]
+        accepted = await self._insert_jobs(tenant_id, jobs, *keys)
         return [JobStatusDTO.of(job) for job in jobs] if accepted else ()
 
     async def _submit_many(
-        self, tenant_id: TenantId, dtos: Sequence[JobDTO]
+        self, tenant_id: TenantId, submissions: Sequence[_Submission]
     ) -> Sequence[JobStatusDTO | Exception]:
         async with self._open_work(tenant_id) as work:
-            results = await work.jobs.submit_jobs(dtos)
+            results = await work.jobs.submit_jobs([dto for dto, _ in submissions])
+            keys = [
+                key
+                for (_, key), result in zip(submissions, results, strict=True)
+                if key and isinstance(result, JobStatusDTO)
+            ]
+            if keys:
+                await work.add_keys(*keys)
             await work.commit()
         return results
 
-    async def _submit_one(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO | Exception:
+    async def _submit_one(
+        self, tenant_id: TenantId, dto: JobDTO, key: KeyRecord | None
+    ) -> JobStatusDTO | Exception:
         try:
             async with self._open_work(tenant_id) as work:
                 status = await work.jobs.submit_job(dto)
+                if key:
+                    await work.add_keys(key)
                 await work.commit()
         except Exception as error:  # noqa: BLE001 - the batcher raises it in the submitter's task
             return error

@@ -95,6 +95,10 @@ class Job(Aggregate):
     context: Mapping[str, Any] = field(default_factory=dict)
     variables: Mapping[str, Any] = field(default_factory=dict)
     needs_moderation: bool = False
+    agent_config_name: str | None = None
+    """The agents to use in place of those of the job's model."""
+    fallback_on_error: bool = False
+    """If true, the fallback agent answers after a provider's final error."""
     priority: int = 0
     metadata: Mapping[str, Any] = field(default_factory=dict)
     callback_url: str | None = None
@@ -137,6 +141,8 @@ class Job(Aggregate):
         context: Mapping[str, Any] | None = None,
         variables: Mapping[str, Any] | None = None,
         needs_moderation: bool = False,
+        agent_config_name: str | None = None,
+        fallback_on_error: bool = False,
         priority: int = 0,
         metadata: Mapping[str, Any] | None = None,
         callback_url: str | None = None,
@@ -160,8 +166,15 @@ class Job(Aggregate):
             raise InvalidJob(
                 "deadline_seconds must be between 1 and 604800", field="deadline_seconds"
             )
-        if needs_moderation and pipeline is Pipeline.SINGLE:
-            raise InvalidJob("needs_moderation requires pipeline=multi", field="needs_moderation")
+        if agent_config_name is not None:
+            _validate_name(agent_config_name, field="agent_config_name")
+        if pipeline is Pipeline.SINGLE:
+            _reject_multi_options(
+                needs_moderation=needs_moderation,
+                agent_config_name=agent_config_name,
+                fallback_on_error=fallback_on_error,
+            )
+
         job = cls(
             id=job_id or JobId.new(),
             tenant_id=tenant_id,
@@ -177,6 +190,8 @@ class Job(Aggregate):
                 variables or {}, field="variables", longest=_MAX_VARIABLES_SIZE
             ),
             needs_moderation=needs_moderation,
+            agent_config_name=agent_config_name,
+            fallback_on_error=fallback_on_error,
             priority=priority,
             metadata=validate_json_object(
                 metadata or {}, field="metadata", longest=_MAX_METADATA_SIZE
@@ -217,6 +232,8 @@ class Job(Aggregate):
             context=self.context,
             variables=self.variables,
             needs_moderation=self.needs_moderation,
+            agent_config_name=self.agent_config_name,
+            fallback_on_error=self.fallback_on_error,
             priority=self.priority,
             metadata=self.metadata,
             callback_url=self.callback_url,
@@ -342,6 +359,12 @@ def _validate_name(text: str, *, field: str) -> str:
             f"{field} must have 1 to {limits.CONFIG_NAME} printable characters", field=field
         )
     return text
+
+
+def _reject_multi_options(**options: object) -> None:
+    for name, value in options.items():
+        if value:
+            raise InvalidJob(f"{name} requires pipeline=multi", field=name)
 
 
 def _check_range(field: str, value: int, minimum: int, maximum: int) -> None:

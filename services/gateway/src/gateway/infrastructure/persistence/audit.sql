@@ -151,7 +151,7 @@ CREATE TRIGGER audit_payment_account AFTER INSERT OR DELETE OR UPDATE ON payment
 FOR EACH ROW EXECUTE FUNCTION audit_row(
     'payment_account', 'name',
     'name provider is_production active is_default simulated_only uses_invoices fee fee_basis_points',
-    'tenant_id id version created_at');
+    'tenant_id id version created_at has_invoice_fallback invoice_fallback_at');
 
 CREATE TRIGGER audit_bank_feed AFTER INSERT OR DELETE OR UPDATE ON bank_feeds
 FOR EACH ROW EXECUTE FUNCTION audit_row(
@@ -208,6 +208,7 @@ DECLARE
 BEGIN
     PERFORM audit_write(
         l.tenant_id, 'price_list.updated', l.id, l.name || ' (' || v.sku || ')',
+        audit_unit(v.unit, v.steps_per_unit) ||
         jsonb_build_object('currency', v.currency, 'changes', jsonb_build_array(
             jsonb_build_object('field', 'price', 'old', OLD.price, 'new', NEW.price))))
     FROM price_lists l JOIN variants v USING (tenant_id)
@@ -271,7 +272,8 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
     ' restored_at webhook_verified_at problem previous_webhook_secret_ciphertext problem_detail'
     ' problem_until only_templates_fail state_as_of messaging_limit'
     ' unable_to_send_since needs_pairing restarts restarted_at awaits_private_contacts'
-    ' first_linked_at mode_offer_dismissed greeting_text away_text');
+    ' first_linked_at mode_offer_dismissed greeting_text away_text'
+    ' heard_until reconnected_at history_grew_at');
 
 -- Record an event of a member's account. Arguments: the action, and the column with the member's
 -- id.
@@ -320,6 +322,7 @@ BEGIN
     PERFORM audit_write(
         NEW.tenant_id, CASE TG_OP WHEN 'INSERT' THEN 'price.created' ELSE 'price.updated' END,
         NEW.product_id, concat_ws(' ', p.name, nullif(NEW.name, ''), '(' || NEW.sku || ')'),
+        audit_unit(NEW.unit, NEW.steps_per_unit) ||
         jsonb_build_object('currency', NEW.currency, 'changes', jsonb_build_array(
             jsonb_build_object('field', 'price', 'old', OLD.price, 'new', NEW.price))))
     FROM products p WHERE p.tenant_id = NEW.tenant_id AND p.id = NEW.product_id;
@@ -342,6 +345,7 @@ BEGIN
     PERFORM audit_write(
         NEW.tenant_id, 'price.updated',
         NEW.product_id, concat_ws(' ', p.name, nullif(NEW.name, ''), '(' || NEW.sku || ')'),
+        audit_unit(NEW.unit, NEW.steps_per_unit) ||
         jsonb_build_object('currency', NEW.currency, 'changes', audit_changes(
             jsonb_build_object('sale_price', OLD.sale_price, 'sale_last_day', OLD.sale_last_day),
             jsonb_build_object('sale_price', NEW.sale_price, 'sale_last_day', NEW.sale_last_day),
@@ -377,6 +381,8 @@ LANGUAGE plpgsql SECURITY DEFINER
 SET search_path = public, pg_temp SET enable_seqscan = off SET jit = off AS $$
 BEGIN
     PERFORM audit_write(NEW.tenant_id, 'order_discount.updated', o.id, o.number,
+        audit_unit(CASE WHEN line #> '{unit,steps}' > '1' THEN line #>> '{unit,name}' END,
+                   CAST(line #>> '{unit,steps}' AS integer)) ||
         jsonb_build_object('currency', o.currency, 'changes', jsonb_build_array(
             jsonb_build_object('field', 'price', 'new', line #> '{wanted,unit_price}'))))
     FROM orders o, jsonb_array_elements(NEW.lines) line
@@ -639,3 +645,37 @@ CREATE TRIGGER erase_order_changes AFTER UPDATE OF delivery ON orders
 FOR EACH ROW WHEN (NEW.delivery IS NULL AND (NEW.corrected_at IS NOT NULL
     OR OLD.delivery IS NOT NULL OR (OLD.tracking <> '' AND NEW.tracking = '')))
 EXECUTE FUNCTION erase_order_changes();
+
+-- Return the unit of a recorded price, which is that of one step.
+CREATE FUNCTION audit_unit(text, integer) RETURNS jsonb
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT CASE coalesce($1, '') WHEN '' THEN jsonb_build_object()
+        ELSE jsonb_build_object('unit', jsonb_build_object('name', $1, 'steps', $2)) END
+$$;
+
+-- Record a change to a variant's unit or pack.
+CREATE FUNCTION audit_pack() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER
+SET search_path = public, pg_temp SET enable_seqscan = off SET jit = off AS $$
+BEGIN
+    PERFORM audit_write(
+        NEW.tenant_id, 'price.updated',
+        NEW.product_id, concat_ws(' ', p.name, nullif(NEW.name, ''), '(' || NEW.sku || ')'),
+        jsonb_build_object('currency', NEW.currency, 'changes', audit_changes(
+            jsonb_build_object('unit', nullif(OLD.unit, ''), 'pack', (
+                SELECT jsonb_build_array(b.sku, OLD.pack_count, b.unit, b.steps_per_unit)
+                FROM variants b WHERE b.tenant_id = NEW.tenant_id AND b.sku = OLD.pack_sku)),
+            jsonb_build_object('unit', nullif(NEW.unit, ''), 'pack', (
+                SELECT jsonb_build_array(b.sku, NEW.pack_count, b.unit, b.steps_per_unit)
+                FROM variants b WHERE b.tenant_id = NEW.tenant_id AND b.sku = NEW.pack_sku)),
+            ARRAY['unit', 'pack'])))
+    FROM products p WHERE p.tenant_id = NEW.tenant_id AND p.id = NEW.product_id;
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER audit_pack AFTER UPDATE OF unit, pack_sku, pack_count ON variants
+FOR EACH ROW
+WHEN (OLD.unit <> NEW.unit OR OLD.pack_sku IS DISTINCT FROM NEW.pack_sku
+      OR OLD.pack_count IS DISTINCT FROM NEW.pack_count)
+EXECUTE FUNCTION audit_pack();

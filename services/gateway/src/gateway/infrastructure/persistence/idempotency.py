@@ -8,7 +8,8 @@ import base64
 import hmac
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
-from typing import Any, NamedTuple
+from functools import partial
+from typing import Any
 from uuid import NAMESPACE_URL, UUID, uuid5
 
 import orjson
@@ -18,12 +19,15 @@ from sqlalchemy import Row, TextClause, text
 from gateway.application.ports.idempotency import (
     IdempotencyKeyReused,
     IdempotentRequest,
+    KeyRecord,
+    KeyRecordFactory,
+    KeyTaken,
     OutcomeUnknown,
     RequestInProgress,
     StoredResponse,
 )
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
-from shared.kernel.batcher import Batcher
+from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, DatabaseUnavailable
 from shared.persistence.unit_of_work import Transaction
@@ -41,12 +45,15 @@ _CLAIM = text(
     ON CONFLICT DO NOTHING RETURNING route, key
     """
 )
+# LIMIT keeps this one index lookup for each key. As a join, it may read all of the tenant's keys.
 _EARLIER = text(
     """
-    SELECT route, key, fingerprint, status, body,
-           created_at < platform_now() - interval '1 minute' AS stale
-    FROM idempotency_keys WHERE tenant_id = :holder AND (route, key) IN (
-        SELECT * FROM unnest(CAST(:routes AS text[]), CAST(:keys AS text[])))
+    SELECT found.*
+    FROM unnest(CAST(:routes AS text[]), CAST(:keys AS text[])) AS wanted (route, key), LATERAL (
+        SELECT route, key, fingerprint, status, body,
+               created_at < platform_now() - interval '1 minute' AS stale
+        FROM idempotency_keys
+        WHERE tenant_id = :holder AND route = wanted.route AND key = wanted.key LIMIT 1) AS found
     """
 )
 _STORE_RESPONSES = text(
@@ -68,10 +75,32 @@ Without the write, retries would be reported as in progress for a minute.
 _RETRY_DELAY = timedelta(milliseconds=50)
 
 
-class _Finished(NamedTuple):
-    attempt: IdempotentRequest
-    status: int
-    body: bytes
+INSERT_KEYS_SQL = """
+    INSERT INTO idempotency_keys (tenant_id, route, key, fingerprint, status, body)
+    SELECT :tenant, new.* FROM unnest(
+        CAST(:routes AS text[]), CAST(:keys AS text[]), CAST(:fingerprints AS bytea[]),
+        CAST(:statuses AS integer[]), CAST(:bodies AS bytea[])) AS new
+"""
+"""Takes `record_arrays`. A key that is taken violates the primary key."""
+_INSERT_FREE_KEYS = text(f"{INSERT_KEYS_SQL} ON CONFLICT DO NOTHING")
+
+
+async def insert_keys(tx: Transaction, records: Sequence[KeyRecord]) -> None:
+    """Insert keys in the transaction of their requests' work. Raises `KeyTaken`."""
+    values = {"tenant": tx.tenant_id} | record_arrays(records)
+    inserted = await tx.connection.execute(_INSERT_FREE_KEYS, values)
+    if inserted.rowcount < len(records):
+        raise KeyTaken
+
+
+def record_arrays(records: Sequence[KeyRecord]) -> dict[str, object]:
+    """Return an array for each column, in key order so that two gateways cannot deadlock."""
+    ordered = sorted(records, key=lambda record: _primary_key(record.attempt))
+    return _key_arrays([record.attempt for record in ordered]) | {
+        "fingerprints": [record.attempt.fingerprint for record in ordered],
+        "statuses": [record.status for record in ordered],
+        "bodies": [record.body for record in ordered],
+    }
 
 
 class SqlIdempotencyStore:
@@ -84,7 +113,31 @@ class SqlIdempotencyStore:
         self._database = database
         self._ciphers = ciphers
         self._begins: Batcher[UUID, IdempotentRequest, Row[Any] | None] = Batcher(self._claim_batch)
-        self._ends: Batcher[UUID, _Finished, None] = Batcher(self._store_batch)
+        self._ends: Batcher[UUID, KeyRecord, None] = Batcher(self._store_batch)
+        self._finds: Batcher[UUID, IdempotentRequest, Row[Any] | None] = Batcher(
+            self._find_batch, small=MAX_BATCH_SIZE
+        )
+
+    async def find(self, attempt: IdempotentRequest) -> StoredResponse | None:
+        earlier = await self._finds.submit(attempt.holder, attempt)
+        return None if earlier is None else await self._replay(attempt, earlier)
+
+    async def _find_batch(
+        self, holder: UUID, attempts: Sequence[IdempotentRequest]
+    ) -> Sequence[Row[Any] | None]:
+        async with self._transaction(holder) as tx:
+            await tx.connection.execute(_EXPIRE, {"holder": holder})
+            earlier = await _read_earlier(tx, attempts)
+            await tx.commit()
+        return [earlier.get(_primary_key(attempt)) for attempt in attempts]
+
+    async def record_factory(self, attempt: IdempotentRequest) -> KeyRecordFactory:
+        return partial(_to_record, attempt, await self._cipher(attempt))
+
+    async def add(self, record: KeyRecord) -> None:
+        async with self._transaction(record.attempt.holder) as tx:
+            await insert_keys(tx, [record])
+            await tx.commit()
 
     async def begin(self, attempt: IdempotentRequest) -> StoredResponse | None:
         earlier = await self._begins.submit(attempt.holder, attempt)
@@ -103,8 +156,7 @@ class SqlIdempotencyStore:
             rows = await tx.connection.execute(_CLAIM, parameters | {"fingerprints": fingerprints})
             taken = {(row.route, row.key) for row in rows}
             if len(taken) < len(attempts):
-                rows = await tx.connection.execute(_EARLIER, parameters)
-                earlier = {(row.route, row.key): row for row in rows}
+                earlier = await _read_earlier(tx, attempts)
             if taken:
                 await tx.commit()
         outcomes: list[Row[Any] | Exception | None] = []
@@ -117,23 +169,11 @@ class SqlIdempotencyStore:
         return outcomes
 
     async def finish(self, attempt: IdempotentRequest, answer: StoredResponse) -> None:
-        document = orjson.dumps(
-            {"headers": dict(answer.headers), "body": base64.b64encode(answer.body).decode()}
-        )
-        if cipher := await self._cipher(attempt):
-            document = cipher.encrypt(
-                document.decode(), table="idempotency_keys", column="body", row=_row_id(attempt)
-            )
-        await self._ends.submit(attempt.holder, _Finished(attempt, answer.status, document))
+        record = _to_record(attempt, await self._cipher(attempt), answer)
+        await self._ends.submit(attempt.holder, record)
 
-    async def _store_batch(self, holder: UUID, ended: Sequence[_Finished]) -> Sequence[None]:
-        responses = {
-            "statuses": [each.status for each in ended],
-            "bodies": [each.body for each in ended],
-        }
-        await self._write_with_retry(
-            holder, _STORE_RESPONSES, _key_arrays([each.attempt for each in ended]) | responses
-        )
+    async def _store_batch(self, holder: UUID, ended: Sequence[KeyRecord]) -> Sequence[None]:
+        await self._write_with_retry(holder, _STORE_RESPONSES, record_arrays(ended))
         return [None] * len(ended)
 
     async def forget(self, attempt: IdempotentRequest) -> None:
@@ -185,6 +225,26 @@ class SqlIdempotencyStore:
     def _transaction(self, holder: UUID) -> Transaction:
         # An operator has no tenant, so row-level security scopes its keys by the API key's id.
         return Transaction(self._database, TenantId(holder))
+
+
+async def _read_earlier(
+    tx: Transaction, attempts: Sequence[IdempotentRequest]
+) -> dict[tuple[str, str], Row[Any]]:
+    rows = await tx.connection.execute(_EARLIER, {"holder": tx.tenant_id} | _key_arrays(attempts))
+    return {(row.route, row.key): row for row in rows}
+
+
+def _to_record(
+    attempt: IdempotentRequest, cipher: TenantCipher | None, answer: StoredResponse
+) -> KeyRecord:
+    document = orjson.dumps(
+        {"headers": dict(answer.headers), "body": base64.b64encode(answer.body).decode()}
+    )
+    if cipher:
+        document = cipher.encrypt(
+            document.decode(), table="idempotency_keys", column="body", row=_row_id(attempt)
+        )
+    return KeyRecord(attempt, answer.status, document)
 
 
 def _primary_key(attempt: IdempotentRequest) -> tuple[str, str]:

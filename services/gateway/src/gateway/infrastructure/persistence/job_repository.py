@@ -21,6 +21,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 
+from gateway.application.ports.idempotency import KeyRecord
 from gateway.domain.entities.job import Job, JobNotFound, Pipeline
 from gateway.domain.repositories.job_repository import (
     BatchNotFound,
@@ -32,6 +33,7 @@ from gateway.domain.repositories.job_repository import (
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import Prompt
+from gateway.infrastructure.persistence.idempotency import INSERT_KEYS_SQL, record_arrays
 from llm_worker.infrastructure.persistence.llm_budget_repository import BLOCKING_BUDGET_SQL
 from shared.jobs import ERASED_TEXT, run_task
 from shared.kernel.ids import TenantId
@@ -49,14 +51,17 @@ from shared.persistence.unit_of_work import Transaction
 _INSERT = """
     INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, pipeline, context,
                       variables, needs_moderation, stream, priority, metadata, callback_url,
+                      agent_config_name, fallback_on_error,
                       retry_of, batch_id, max_retries, created_at, updated_at, deadline_at)
     SELECT :tenant, j.id, j.prompt, j.config_name, j.template_name, j.pipeline, j.context,
            j.variables, j.needs_moderation, j.stream, j.priority, j.metadata, j.callback_url,
+           j.agent_config_name, j.fallback_on_error,
            j.retry_of, j.batch_id, j.max_retries, clock.now, clock.now,
            clock.now + make_interval(secs => j.deadline)
     FROM clock, jsonb_to_recordset(:jobs) AS j (
         id uuid, prompt text, config_name text, template_name text, pipeline text, context jsonb,
         variables jsonb, needs_moderation boolean, stream boolean, priority smallint,
+        agent_config_name text, fallback_on_error boolean,
         metadata jsonb, callback_url text, retry_of uuid, batch_id uuid, max_retries integer,
         deadline double precision)
     RETURNING created_at
@@ -66,7 +71,8 @@ _IF_MADE = "EXISTS (SELECT FROM made)"
 _ACCEPT = SingleStatement(
     f"""
     clock AS MATERIALIZED (SELECT platform_now() AS now WHERE NOT EXISTS ({BLOCKING_BUDGET_SQL})),
-    made AS ({_INSERT}), {insert_events_sql(_IF_MADE)}, {enqueue_tasks_sql(_IF_MADE)}
+    made AS ({_INSERT}), {insert_events_sql(_IF_MADE)}, {enqueue_tasks_sql(_IF_MADE)},
+    stored_keys AS ({INSERT_KEYS_SQL} WHERE {_IF_MADE})
     """,
     "SELECT created_at, (SELECT count(id) FROM renewed) FROM made LIMIT 1",
     jobs=JSONB,
@@ -217,12 +223,15 @@ class SqlJobRepository:
         self._loaded_state[job.id] = (job.status, job.run)
 
 
-async def insert_jobs_directly(database: Database, tenant_id: TenantId, new: Sequence[Job]) -> bool:
-    """Insert jobs, events and tasks with one statement. Implements `JobInserter`."""
+async def insert_jobs_directly(
+    database: Database, tenant_id: TenantId, new: Sequence[Job], *keys: KeyRecord
+) -> bool:
+    """Insert jobs, events, tasks and keys with one statement. Implements `JobInserter`."""
     values = {
         "jobs": [_insert_values(job) for job in new],
         "events": event_rows([event for job in new for event in job.pull_events()]),
         "tasks": task_rows([run_task(job.id, priority=job.priority) for job in new]),
+        **record_arrays(keys),
     }
     rows = await _ACCEPT.commit(database, tenant_id, values)
     if not rows:
@@ -271,6 +280,8 @@ def _insert_values(job: Job) -> dict[str, Any]:
         "context": job.context,
         "variables": job.variables,
         "needs_moderation": job.needs_moderation,
+        "agent_config_name": job.agent_config_name,
+        "fallback_on_error": job.fallback_on_error,
         "stream": job.stream,
         "priority": job.priority,
         "metadata": job.metadata,
@@ -315,6 +326,8 @@ def _to_job(row: Mapping[Any, Any]) -> Job:
         context=row["context"],
         variables=row["variables"],
         needs_moderation=row["needs_moderation"],
+        agent_config_name=row["agent_config_name"],
+        fallback_on_error=row["fallback_on_error"],
         stream=row["stream"],
         priority=row["priority"],
         metadata=row["metadata"],

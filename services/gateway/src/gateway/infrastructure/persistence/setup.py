@@ -24,6 +24,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.vouchers import vouchers
 from gateway.application.ports.setup import DemoParts, SetupProgress
 from gateway.infrastructure.persistence.tables import saved_recovery_keys
+from shared.health.alert_routes import HAS_ALERT_ROUTE_SQL
 from shared.kernel.demo import SELF_TEST_SHOP
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -82,6 +83,7 @@ _PROGRESS = text(
                    WHERE m.tenant_id = t.id AND m.active AND m.role <> 'agent' AND m.id IN (
                        SELECT member_id FROM push_subscriptions UNION ALL
                        SELECT member_id FROM alert_preferences WHERE phone IS NOT NULL)) AS alerts,
+           {HAS_ALERT_ROUTE_SQL} AS alert_route,
            EXISTS (SELECT FROM channels n WHERE n.tenant_id = t.id AND n.kind <> 'simulator'
                    AND n.active AND n.state = 'working') AS whatsapp,
            t.selling, t.delivery
@@ -93,8 +95,9 @@ _PROGRESS = text(
 class SqlSetup:
     """Implements `SetupStore` and `SetupQueries`."""
 
-    def __init__(self, database: Database) -> None:
+    def __init__(self, database: Database, *, sends_email: bool = False) -> None:
         self._database = database
+        self._sends_email = sends_email
 
     async def replace_link(self, digest: bytes, lifetime: timedelta) -> None:
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
@@ -172,8 +175,9 @@ class SqlSetup:
         return frozenset(name for name in rows if not used[name])
 
     async def progress(self, tenant_id: TenantId) -> SetupProgress:
+        values = {"tenant": tenant_id, "sends_email": self._sends_email}
         async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(_PROGRESS, {"tenant": tenant_id})).mappings().one()
+            row = (await tx.connection.execute(_PROGRESS, values)).mappings().one()
         return SetupProgress(**_flags(row), shipping=_has_chosen_shipping(row))
 
 

@@ -9,13 +9,16 @@ from typing import Final, Self
 
 from sqlalchemy.ext.asyncio import AsyncConnection
 
+from gateway.application.ports.idempotency import KeyRecord
 from gateway.application.ports.llm_work import LLMSettingsUnitOfWork
 from gateway.application.services.job_service import JobService
 from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, JobNotFinished
 from gateway.domain.value_objects.job_id import JobId
 from gateway.infrastructure.cache.job_cache import JobCache
 from gateway.infrastructure.messaging.rabbitmq_publisher import RabbitMQPublisher
+from gateway.infrastructure.persistence.idempotency import insert_keys
 from gateway.infrastructure.persistence.job_repository import SqlJobRepository
+from gateway.infrastructure.persistence.job_retry_repository import SqlJobRetryRepository
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from llm_worker.infrastructure.persistence.agent_config_repository import SqlAgentConfigRepository
 from llm_worker.infrastructure.persistence.llm_budget_repository import SqlLLMBudgetRepository
@@ -42,6 +45,7 @@ class SqlJobUnitOfWork:
     """
 
     jobs: JobService
+    retries: SqlJobRetryRepository
 
     def __init__(
         self,
@@ -59,6 +63,7 @@ class SqlJobUnitOfWork:
     async def __aenter__(self) -> Self:
         await self._tx.__aenter__()
         self.jobs = _service(self._tx, self._cache, self._default_max_retries)
+        self.retries = SqlJobRetryRepository(self._tx)
         return self
 
     async def __aexit__(
@@ -68,6 +73,9 @@ class SqlJobUnitOfWork:
         trace: TracebackType | None,
     ) -> None:
         await self._tx.__aexit__(kind, error, trace)
+
+    async def add_keys(self, *keys: KeyRecord) -> None:
+        await insert_keys(self._tx, keys)
 
     async def commit(self) -> None:
         """Commit, then notify the jobs' watchers."""

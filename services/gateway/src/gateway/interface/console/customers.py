@@ -37,7 +37,7 @@ from gateway.interface.controllers.crm.customer_controller import timeline_kinds
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.errors import error_message
-from gateway.interface.i18n.translations import _
+from gateway.interface.i18n.translations import _, current_language
 from gateway.wiring.container import SetupServices
 from shared.kernel.errors import Conflict
 
@@ -127,6 +127,7 @@ async def customer_page(
         viewer=caller.viewer,
         limit=_PAGE_SIZE,
         cursor=cursor,
+        language=current_language.get(),
     )
     order_ids = [OrderId(each.subject_id) for each in timeline.data if each.kind == "order"]
     balance = None
@@ -258,7 +259,11 @@ async def erase_customer(
 
 async def _order_to_repeat(view: View, customer_id: CustomerId) -> Order | None:
     """Return the latest order that stands. An exchange is no purchase of its own."""
-    which = OrderFilter(customer_id=customer_id, statuses=(OrderStatus.CONFIRMED, *PAID_STATUSES))
+    which = OrderFilter(
+        customer_id=customer_id,
+        statuses=(OrderStatus.CONFIRMED, *PAID_STATUSES),
+        include_opening_balances=False,
+    )
     latest = await view.order_overviews.list(view.tenant_id, which, limit=_RECENT_ORDERS)
     orders = (overview.order for overview in latest.data)
     return next((order for order in orders if not order.adjustments.exchange_of), None)

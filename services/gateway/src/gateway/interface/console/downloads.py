@@ -28,7 +28,8 @@ class TranslatedFiles(SpreadsheetFiles):
     ) -> AsyncIterator[bytes]:
         # `other_charges` is the sum of other columns, so a reader would count a discount twice.
         shown = [name for name in columns if name != "other_charges"]
-        titles = {**messages_in("column"), **messages_in(f"column {self.sheet}")}
+        with use_language(self.language):
+            titles = {**messages_in("column"), **messages_in(f"column {self.sheet}")}
 
         async def translated() -> RowBatches:
             async for page in pages:

@@ -15,13 +15,20 @@ from starlette.responses import JSONResponse, Response
 
 from commerce_agent.domain.entities.catalogue.variant import MAX_STOCK
 from commerce_agent.domain.services.imports.cells import read_money
+from commerce_agent.domain.value_objects.catalogue.units import (
+    PriceNotInSteps,
+    QuantityNotInSteps,
+    Unit,
+    UnreadableQuantity,
+    parse_quantity,
+)
 from gateway.interface.i18n.errors import error_message
-from gateway.interface.i18n.translations import _
+from gateway.interface.i18n.translations import _, current_language
 from shared.kernel import limits
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
-_MAX_AMOUNT: Final = 10**14
+MAX_TYPED_AMOUNT: Final = 10**14
 _WHOLE_NUMBER: Final = re.compile(r"[0-9]{1,10}|[0-9]{1,3}(?:[.,][0-9]{3}){1,3}")
 
 Search = Annotated[str, Query(max_length=limits.SEARCH)]
@@ -76,7 +83,7 @@ def parse_money(field: str, text: str, currency: str) -> Money:
         money = read_money(text.strip(), currency)
     except DomainError as error:
         raise FieldError(field, message) from error
-    if not 0 <= money.amount < _MAX_AMOUNT:
+    if not 0 <= money.amount < MAX_TYPED_AMOUNT:
         raise FieldError(field, message)
     return money
 
@@ -88,6 +95,29 @@ def parse_count(field: str, text: str) -> int:
         if units <= MAX_STOCK:
             return units
     raise FieldError(field, _("Enter a whole number, such as 20."))
+
+
+def parse_steps(field: str, text: str, unit: Unit) -> int:
+    """Read a quantity such as ``1,5`` and return its steps. Raises `FieldError`."""
+    if not unit.is_divisible:
+        return parse_count(field, text)
+
+    with errors_on(field, UnreadableQuantity, QuantityNotInSteps):
+        steps = unit.to_steps(parse_quantity(text, current_language.get()))
+    if steps > MAX_STOCK:
+        raise FieldError(field, _("This quantity is too large."))
+    return steps
+
+
+def parse_step_price(field: str, text: str, currency: str, unit: Unit) -> Money:
+    """Read the price of a whole unit and return that of a step. Raises `FieldError`."""
+    with errors_on(field, PriceNotInSteps):
+        return unit.step_price(parse_money(field, text, currency))
+
+
+def parse_step_cost(field: str, text: str, currency: str, unit: Unit) -> Money:
+    """Read the cost of a whole unit and return the nearest of a step. Raises `FieldError`."""
+    return unit.step_cost(parse_money(field, text, currency))
 
 
 def done(

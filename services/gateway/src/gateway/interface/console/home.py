@@ -38,10 +38,12 @@ async def _attention(view: View) -> dict[str, Any]:
     channels = await view.channel_queries.list(view.tenant_id)
     changeable = channels.data if view.caller.may(Scope.CHANNELS_WRITE) else ()
     numbers = [each for each in changeable if each.active and is_linked(each)]
+    behind = [each for each in channels.data if each.heard_until and not is_disconnected(each)]
     reads_chats = view.caller.may(Scope.CONVERSATIONS_READ)
     return {
         "work": await view.open_work.list(view.tenant_id, *work_of(view.caller)),
         "numbers_down": sum(map(is_disconnected, channels.data)) if reads_chats else 0,
+        "numbers_behind": len(behind) if reads_chats else 0,
         "awaiting_private": [each for each in numbers if each.awaits_private_contacts],
         "without_mode": [
             each for each in numbers if not (each.ai_mode or each.mode_offer_dismissed)

@@ -2,22 +2,25 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any, Final
 
 from commerce_agent.application.ports.imports.import_store import ImportFailure, ImportRun
 from commerce_agent.application.services.imports.columns import JOINED
-from commerce_agent.application.services.imports.layouts import GENERIC
+from commerce_agent.application.services.imports.layouts import GENERIC, UNIT_PRICE
 from commerce_agent.application.services.imports.options import IGNORE, ListKind, Repair
 from commerce_agent.application.services.imports.report import (
+    EMPTY_COLUMN,
     FileReport,
     FileWarning,
     RepairOffer,
     RowError,
 )
-from commerce_agent.domain.services.imports.cells import read_json_object
+from commerce_agent.domain.services.imports.cells import BadCell, read_boolean, read_json_object
 from commerce_agent.domain.services.imports.changes import SkipReason
+from commerce_agent.domain.services.imports.readiness import Obstacle
 from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from gateway.interface.console.forms import FieldError
 from gateway.interface.formatting.values import money
@@ -34,11 +37,15 @@ _FIELDS: Final = {
     "category": N_("Category"),
     "description": N_("Description"),
     "price": N_("Price"),
+    UNIT_PRICE: N_("Price of the unit in the header"),
+    "unit": N_("Unit"),
+    "step": N_("Smallest quantity"),
     "sale_price": N_("Sale price"),
     "sale_last_day": N_("Last day of the sale"),
     "cost": N_("Cost price"),
     "on_hand": N_("Stock"),
     "track_stock": N_("Stock is counted"),
+    "not_counted": N_("Not counted"),
     "made_to_order": N_("Made to order"),
     "lead_days": N_("Lead time (days)"),
     "min_quantity": N_("Minimum quantity"),
@@ -74,6 +81,9 @@ _WARNINGS: Final = {
     "name_changed": N_("An existing product gets another name."),
     "description_shortened": N_("Descriptions that were too long were shortened."),
     "pictures_not_imported": N_("Photos are not imported. Add them on each product's page."),
+    "unnamed_variant_kept": N_(
+        "A product gets new variants. Its variant without a name stays on sale at its own price."
+    ),
     "no_stock": N_("New products without a stock figure start as sold out."),
     "several_values": N_("Some cells list several colours or sizes. Give each its own row."),
     "name_from_above": N_("Rows without a name were read as variants of the product above."),
@@ -97,6 +107,20 @@ _WARNINGS: Final = {
         "The file does not count the stock of some products, so they never sell out."
     ),
     "stock_not_imported": N_("Stock figures of made-to-order products were left out."),
+    "count_not_imported": N_("Stock figures of products that are not counted were left out."),
+    "pack_stock_not_imported": N_(
+        "A pack shares its content's stock and cost. Its own were left out."
+    ),
+    "price_chosen": N_("Several columns hold amounts. Check that the right one is the price."),
+    "unit_not_imported": N_(
+        "Some units were left out: they are no short word, or the name gives another size."
+    ),
+    "figure_without_unit": N_(
+        "Some stock figures, costs, sale prices or weights were left out: their unit is unclear."
+    ),
+    "sold_whole": N_(
+        "Some goods by the kilo or metre are sold only whole. Change that on their pages."
+    ),
     "stock_kept": N_(
         "Stock has moved since this export, so figures that you did not change are skipped."
         " To use them, delete the file's column exported_at."
@@ -110,6 +134,10 @@ _WARNINGS: Final = {
     "phone_rounded": N_("The spreadsheet may have rounded some phone numbers. Check them."),
     "year_assumed": N_("The file's dates have no year. Check the year below."),
     "no_balances": N_("The file has no balances, so a missing line would not be noticed."),
+    "other_accounts": N_("The file has several accounts or pockets. Only this one is read."),
+    "money_in_assumed": N_(
+        "The file does not say which lines are money out. Import it only if all are money in."
+    ),
     "no_rows": N_("The file has no rows below its column names."),
     "encoding_guessed": N_("Check that letters with accents were read correctly."),
 }
@@ -143,6 +171,12 @@ NEEDED_COLUMNS: Final = {
         " in and out."
     ),
 }
+_OBSTACLES: Final = {
+    Obstacle.SOLD_OUT: N_("Sold out"),
+    Obstacle.SOLD_OUT_TODAY: N_("Sold out today"),
+    Obstacle.NO_PRICE: N_("Without a price"),
+    Obstacle.OFF_SALE: N_("Off sale"),
+}
 _SKIP_REASONS: Final = {
     SkipReason.EDITED: N_("Edited after the import, so it was kept."),
     SkipReason.IN_USE: N_("An order, voucher or broadcast uses it, so it was archived."),
@@ -154,9 +188,13 @@ _OTHER_FIELDS: Final = {
     "active": _FIELDS["on_sale"],
     "axes": _FIELDS["variant"],
     "sale": _FIELDS["sale_price"],
+    "unit_name": _FIELDS["unit"],
+    "options": N_("Options"),
+    "pack_sku": N_("Content of the pack"),
+    "pack_count": N_("Content of the pack"),
 }
 """Fields that an error or an undo can name, but that no column is mapped to."""
-_FLAGS: Final = ("on_sale", "track_stock", "opted_out")
+_FLAGS: Final = ("on_sale", "track_stock", "not_counted", "opted_out")
 _POSITION: Final = re.compile(r" \((#\d+)\)$")
 """Ends the name of a column whose header the file has twice."""
 
@@ -201,7 +239,20 @@ def lacks_column(run: ImportRun) -> bool:
     """Check whether rows are left out for a field that no column is read as."""
     faults = run.report.faults if run.report else ()
     missing = {each.column for each in faults if each.code == "missing_cell"}
-    return bool(missing - {each.field for each in columns_of(run)})
+    read = {"price" if column.field == UNIT_PRICE else column.field for column in columns_of(run)}
+    return bool(missing - read)
+
+
+def unused_columns(report: FileReport) -> list[str]:
+    return [column.name for column in report.columns_not_read if column.reason != EMPTY_COLUMN]
+
+
+def uncounted_rows(report: FileReport) -> int:
+    return sum(warning.count for warning in report.warnings if warning.code == "not_counted")
+
+
+def obstacle_text(obstacle: Obstacle) -> str:
+    return _(_OBSTACLES[obstacle])
 
 
 def chosen_mapping(
@@ -238,7 +289,10 @@ def sample_text(row: Mapping[str, str], field: str, currency: str) -> str:
         return ", ".join(f"{key}: {value}" for key, value in (read_json_object(text) or {}).items())
     if field in ("price", "sale_price", "cost") and text:
         return money(Money(int(Decimal(text).scaleb(minor_digits(currency))), currency))
-    return {"True": _("Yes"), "False": _("No")}.get(text, text) if field in _FLAGS else text
+    if field in _FLAGS:
+        with suppress(BadCell):
+            return _("Yes") if read_boolean(text) else _("No")
+    return text
 
 
 def field_name(field: str) -> str:
@@ -268,14 +322,20 @@ def fault_groups(faults: Sequence[RowError]) -> list[list[RowError]]:
     """Group row errors by their column and cause, the largest group first."""
     groups: dict[tuple[str, str], list[RowError]] = {}
     for fault in faults:
-        groups.setdefault((fault.column, fault.message_id or fault.detail), []).append(fault)
+        # pasted text has no row numbers to look a line up by, so each line is shown
+        cause = "" if fault.code == "unread_line" else fault.message_id
+        groups.setdefault((fault.column, cause or fault.detail), []).append(fault)
     return sorted(groups.values(), key=len, reverse=True)
 
 
 def other_warnings(report: FileReport) -> list[FileWarning]:
-    """List the warnings that are not about a repair, which has its own place on the page."""
+    """List the warnings apart from repairs and counting, which have their own places."""
     shown = [offer.as_warning() for offer in report.repairs]
-    return [warning for warning in report.warnings if warning not in shown]
+    return [
+        warning
+        for warning in report.warnings
+        if warning not in shown and warning.code != "not_counted"
+    ]
 
 
 def cause_text(offer: RepairOffer) -> str:

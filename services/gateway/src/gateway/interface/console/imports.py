@@ -1,5 +1,6 @@
 """The import wizard of products and of customers."""
 
+import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from dataclasses import replace
 from typing import Annotated, Final, TypeAlias
@@ -11,19 +12,28 @@ from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.application.ports.imports.import_store import ImportNotFound, ImportRun
 from commerce_agent.application.ports.imports.sheets import SheetFormat, Value
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
-from commerce_agent.application.services.imports.options import ImportOptions, ListKind, Repair
+from commerce_agent.application.services.imports.options import (
+    DEFAULT_REPAIRS,
+    ListKind,
+    Repair,
+)
 from commerce_agent.application.services.imports.wizard import ImportWizard
+from commerce_agent.application.services.stock import StockService
 from commerce_agent.domain.services.imports.number_format import NumberFormat
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console import import_texts
 from gateway.interface.console.downloads import TranslatedFiles
-from gateway.interface.console.forms import FieldError, FormModel, done
+from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import is_from_setup
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
+from shared.kernel.errors import Invalid
+from shared.media.conversion import normalize_image
+from shared.media.kinds import image_type
 
 _GetRun: TypeAlias = Callable[..., Awaitable[ImportRun]]
 
@@ -49,11 +59,19 @@ class ReadingForm(FormModel):
     number_format: NumberFormat | None = None
 
 
+class PasteForm(FormModel):
+    text: str
+
+
 class RepairsForm(FormModel):
     """Repairs to accept or, with ``accept`` false, to withdraw."""
 
     repair: list[Repair]
     accept: bool = True
+
+
+class CountingForm(FormModel):
+    counts_stock: bool
 
 
 def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
@@ -87,14 +105,39 @@ def _add_upload_routes(router: APIRouter, kind: ListKind) -> None:
 
     @router.post("/upload")
     async def upload(
-        view: CurrentView, file: UploadFile, wizard: Service[ImportWizard]
+        view: CurrentView, file: list[UploadFile], wizard: Service[ImportWizard]
     ) -> Response:
-        content = await file.read()
-        if not content:
+        contents = [await part.read() for part in file]
+        if not all(contents):
             raise FieldError("file", _("This file is empty."))
-        run = await wizard.upload(view.tenant_id, kind, file.filename or "", content)
-        query = "?from=setup" if is_from_setup(view) else ""
-        return done(go_to=f"{router.prefix}/{run.id}{query}")
+
+        if kind is ListKind.PRODUCTS and all(map(_is_picture, contents)):
+            run = await _upload_pictures(view, wizard, contents)
+        elif len(contents) > 1:
+            raise FieldError("file", _("Choose one file. Only photos can be sent together."))
+        else:
+            run = await wizard.upload(view.tenant_id, kind, file[0].filename or "", contents[0])
+        return _open_run(view, run)
+
+
+def _is_picture(content: bytes) -> bool:
+    """Include an iPhone's HEIC, so that its error names the picture formats."""
+    return image_type(content) is not None or content[4:8] == b"ftyp"
+
+
+async def _upload_pictures(view: View, wizard: ImportWizard, files: Sequence[bytes]) -> ImportRun:
+    if len(files) > limits.LIST_PICTURES:
+        message = _("Choose at most %(limit)s photos at a time.", limit=limits.LIST_PICTURES)
+        raise FieldError("file", message)
+
+    with errors_on("file", Invalid):
+        pictures = [await asyncio.to_thread(normalize_image, file) for file in files]
+        return await wizard.upload_pictures(view.tenant_id, _("Photographed list"), pictures)
+
+
+def _open_run(view: View, run: ImportRun) -> Response:
+    query = "?from=setup" if is_from_setup(view) else ""
+    return done(go_to=f"/console/{run.kind}/import/{run.id}{query}")
 
 
 def _add_report_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> None:
@@ -104,6 +147,7 @@ def _add_report_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
     async def run_page(
         view: CurrentView,
         sheets: Service[CatalogueSheets],
+        stock: Service[StockService],
         run: Annotated[ImportRun, Depends(get_run)],
     ) -> Response:
         return await view.page(
@@ -111,6 +155,7 @@ def _add_report_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
             kind=kind,
             run=run,
             texts=import_texts,
+            shop_counts=await stock.counts_stock(view.tenant_id),
             last=await _last_import(view, kind, sheets),
         )
 
@@ -140,7 +185,13 @@ def _add_choice_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
         run: Annotated[ImportRun, Depends(get_run)],
     ) -> Response:
         fields = await view.request.form()
-        options = ImportOptions(sheet=form.sheet, number_format=form.number_format)
+        options = replace(
+            run.options,
+            columns={},
+            repairs=DEFAULT_REPAIRS,
+            sheet=form.sheet,
+            number_format=form.number_format,
+        )
         if run.report is None or form.sheet in (None, run.report.sheet):
             columns = import_texts.columns_of(run)
             mapping = import_texts.chosen_mapping(columns, fields, run.options.columns)
@@ -158,13 +209,27 @@ def _add_choice_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
         await wizard.preview(run, replace(run.options, repairs=repairs))
         return done(reload=True)
 
+    async def choose_counting(
+        form: Annotated[CountingForm, Form()],
+        wizard: Service[ImportWizard],
+        run: Annotated[ImportRun, Depends(get_run)],
+    ) -> Response:
+        await wizard.preview(run, replace(run.options, counts_stock=form.counts_stock))
+        return done(reload=True)
+
     if kind is ListKind.PRODUCTS:
         router.post("/{run_id}/repairs")(choose_repairs)
+        router.post("/{run_id}/stock")(choose_counting)
 
     @router.post("/{run_id}/apply")
     async def apply(
-        wizard: Service[ImportWizard], run: Annotated[ImportRun, Depends(get_run)]
+        wizard: Service[ImportWizard],
+        stock: Service[StockService],
+        run: Annotated[ImportRun, Depends(get_run)],
     ) -> Response:
+        answer = run.options.counts_stock
+        if answer is not None and await stock.counts_stock(run.tenant_id) is None:
+            await stock.set_counts_stock(run.tenant_id, answer)
         await wizard.apply(run)
         return done(reload=True)
 
@@ -183,6 +248,21 @@ def _csv(name: str, header: Sequence[str], rows: Sequence[Sequence[Value]]) -> R
 
 products_router = _wizard(ListKind.PRODUCTS, Scope.PRODUCTS_WRITE)
 customers_router = _wizard(ListKind.CUSTOMERS, Scope.CUSTOMERS_WRITE)
+
+
+@products_router.post("/text/upload")
+async def paste_list(
+    view: CurrentView, form: Annotated[PasteForm, Form()], wizard: Service[ImportWizard]
+) -> Response:
+    if not form.text:
+        raise FieldError("text", _("Paste your price list first."))
+    if len(form.text) > limits.LIST_TEXT:  # a `maxlength` would cut it without a word
+        raise FieldError("text", _("This list is too long to paste. Upload it as a file."))
+
+    run = await wizard.upload(
+        view.tenant_id, ListKind.PRODUCTS, _("Pasted list"), form.text.encode()
+    )
+    return _open_run(view, run)
 
 
 @products_router.post("/{import_id}/undo")

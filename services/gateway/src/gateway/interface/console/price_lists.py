@@ -140,14 +140,14 @@ async def set_single_prices(
     prices: dict[VariantId, Money | None] = {}
     new = []
     for variant in (each for each in product.variants if str(each.id) in form):
-        prices[variant.id] = price = money_in(form, str(variant.id), view.shop.currency)
+        price = money_in(form, str(variant.id), view.shop.currency, variant.unit)
+        prices[variant.id] = price
         if price is None:
             continue
         if price.amount > variant.price.amount:
             raise FieldError(str(variant.id), _("This is more than the regular price."))
-        new.append(
-            NewPrice(variant.name or product.name, price, old.get(variant.id, variant.price))
-        )
+        before = old.get(variant.id, variant.price)
+        new.append(NewPrice(variant.name or product.name, price, before, unit=variant.unit))
     await require_agreement(view, price_warnings(new))
     await price_lists.change(view.tenant_id, list_id, prices=prices)
     return done(_("Saved"))

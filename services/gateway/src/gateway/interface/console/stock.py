@@ -1,5 +1,6 @@
 """The stock pages: low stock, goods received, lost or sold elsewhere, and a product's history."""
 
+from collections import Counter
 from typing import Annotated
 from uuid import UUID
 
@@ -10,18 +11,20 @@ from commerce_agent.application.queries.product_queries import ProductQueries, P
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.stock import ReceivedGoods, StockService
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.catalogue.fields import count_in
+from gateway.interface.console.catalogue.counts import counting_warning
+from gateway.interface.console.catalogue.fields import cost_in, count_in, first_filled
 from gateway.interface.console.catalogue.price_changes import cost_warnings, require_agreement
-from gateway.interface.console.forms import FormModel, done, parse_count, parse_money
+from gateway.interface.console.forms import FormModel, done, parse_steps
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
+from gateway.interface.formatting.values import quantity
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.ids import new_id
-from shared.kernel.money import Money
 
 router = console_router("/console/products/stock", Scope.PRODUCTS_READ)
 
@@ -29,16 +32,21 @@ router = console_router("/console/products/stock", Scope.PRODUCTS_READ)
 class LimitForm(FormModel):
     low_stock_at: str = Field(default="", max_length=limits.AMOUNT)
 
-    def units(self) -> int | None:
-        return parse_count("low_stock_at", self.low_stock_at) if self.low_stock_at else None
+    def units(self, unit: Unit = NO_UNIT) -> int | None:
+        return parse_steps("low_stock_at", self.low_stock_at, unit) if self.low_stock_at else None
 
 
 class ReceiptForm(FormModel):
-    """The form also has a field ``units-<id>`` for each variant."""
+    """The form also has a field ``units-<id>`` for each variant, and may have ``cost-<id>``."""
 
     receipt_id: UUID
     cost: str = Field(default="", max_length=limits.AMOUNT)
     note: str = Field(default="", max_length=limits.STOCK_NOTE)
+
+
+class CountingForm(FormModel):
+    counts_stock: bool
+    for_existing: bool = False
 
 
 class LossForm(FormModel):
@@ -52,10 +60,12 @@ async def low_stock_page(
     stock: Service[StockService],
     cursor: str | None = None,
 ) -> Response:
+    rules = await stock.rules(view.tenant_id)
     return await view.page(
         "console/stock/low.html",
         levels=await stock_queries.levels(view.tenant_id, low=True, cursor=cursor),
-        limit=await stock.low_stock_limit(view.tenant_id),
+        limit=rules.low_stock_at,
+        counts_stock=rules.counts_stock is not False,
     )
 
 
@@ -66,6 +76,35 @@ async def set_shop_limit(
     view.require(Scope.PRODUCTS_WRITE)
     await stock.set_low_stock_limit(view.tenant_id, form.units())
     return done(_("Saved"))
+
+
+@router.post("/counting")
+async def set_counting(
+    view: CurrentView, form: Annotated[CountingForm, Form()], stock: Service[StockService]
+) -> Response:
+    view.require(Scope.PRODUCTS_WRITE)
+    if not form.for_existing:
+        await stock.set_counts_stock(view.tenant_id, form.counts_stock)
+        return done(_("Saved"))
+
+    await require_agreement(view, [counting_warning(counts=form.counts_stock)])
+    await stock.set_counts_stock(view.tenant_id, form.counts_stock)
+    changed = await stock.switch_counting(view.tenant_id, counts=form.counts_stock)
+    next_page = "/console/products/bulk" if form.counts_stock and changed else "/console/products"
+    return done(_("Products changed: %(count)s", count=changed), go_to=next_page)
+
+
+@router.post("/{product_id:uuid}/today")
+async def set_sold_out_today(
+    view: CurrentView,
+    product_id: ProductId,
+    stock: Service[StockService],
+    sold_out: bool = True,
+    variant_id: VariantId | None = None,
+) -> Response:
+    view.require(Scope.STOCK_WRITE)
+    await stock.set_sold_out_today(view.tenant_id, product_id, variant_id, is_sold_out=sold_out)
+    return done(_("Sold out until midnight") if sold_out else _("Available again"))
 
 
 @router.get("/{product_id:uuid}")
@@ -103,7 +142,9 @@ async def set_variant_limit(
     products: Service[ProductService],
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await products.update_variant(view.tenant_id, product_id, variant_id, low_stock_at=form.units())
+    product = await products.get(view.tenant_id, product_id)
+    limit = form.units(product.variant(variant_id).unit)
+    await products.update_variant(view.tenant_id, product_id, variant_id, low_stock_at=limit)
     return done(_("Saved"))
 
 
@@ -124,12 +165,17 @@ async def receive_goods(
     product_queries: Service[ProductQueries],
     stock: Service[StockService],
 ) -> Response:
-    view.require(Scope.PRODUCTS_WRITE if form.cost else Scope.STOCK_WRITE)
-    cost = parse_money("cost", form.cost, view.shop.currency) if form.cost else None
-    goods = await _typed_goods(view, await product_queries.get(view.tenant_id, product_id), cost)
-    await require_agreement(view, cost_warnings(cost))
+    view.require(Scope.STOCK_WRITE)
+    product = await product_queries.get(view.tenant_id, product_id)
+    goods = await _typed_goods(view, product, with_costs=True)
+    if any(item.cost is not None for item in goods):
+        view.require(Scope.PRODUCTS_WRITE)
+
+    units = {variant.sku: variant.unit for variant in product.variants}
+    warnings = {text for item in goods for text in cost_warnings(item.cost, units[item.sku])}
+    await require_agreement(view, sorted(warnings))
     await stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
-    return done(_("Added to the stock: %(count)s", count=sum(each.quantity for each in goods)))
+    return done(_("Added to the stock: %(count)s", count=_total(product, goods)))
 
 
 @router.get("/{product_id:uuid}/sold")
@@ -150,9 +196,10 @@ async def sell_elsewhere(
     stock: Service[StockService],
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
-    goods = await _typed_goods(view, await product_queries.get(view.tenant_id, product_id))
+    product = await product_queries.get(view.tenant_id, product_id)
+    goods = await _typed_goods(view, product)
     await stock.sell_elsewhere(view.tenant_id, form.receipt_id, goods)
-    return done(_("Taken off the stock: %(count)s", count=sum(each.quantity for each in goods)))
+    return done(_("Taken off the stock: %(count)s", count=_total(product, goods)))
 
 
 @router.post("/losses")
@@ -165,8 +212,22 @@ async def record_losses(
 
 
 async def _typed_goods(
-    view: View, product: ProductRow, cost: Money | None = None
+    view: View, product: ProductRow, *, with_costs: bool = False
 ) -> list[ReceivedGoods]:
     typed = await view.request.form()
-    units = {each.sku: count_in(typed, f"units-{each.id}") for each in product.variants}
-    return [ReceivedGoods(sku, count, cost) for sku, count in units.items() if count]
+    goods = []
+    for variant in product.variants:
+        if steps := count_in(typed, f"units-{variant.id}", variant.unit):
+            field = first_filled(typed, f"cost-{variant.id}", "cost") if with_costs else None
+            cost = cost_in(typed, field, view.shop.currency, variant.unit)
+            goods.append(ReceivedGoods(variant.sku, steps, cost))
+    return goods
+
+
+def _total(product: ProductRow, goods: list[ReceivedGoods]) -> str:
+    """Format the sum for each unit, such as ``2 dus + 5 pcs``."""
+    units = {variant.sku: variant.unit for variant in product.variants}
+    totals: Counter[Unit] = Counter()
+    for item in goods:
+        totals[units[item.sku]] += item.quantity
+    return " + ".join(quantity(steps, unit) for unit, steps in totals.items())

@@ -38,8 +38,8 @@ async def list_agent_configs(
 ) -> PageOf[AgentConfigResponse]:
     """List the published agent configurations.
 
-    Yours take precedence over the platform's. `name` is the LLM configuration whose jobs the agent
-    handles; `default` applies to those without an agent of their own.
+    Yours take precedence over the platform's. A job uses those whose `name` is its
+    `agent_config_name`, or else its `config_name`. `default` supplies the missing types.
     """
     page = await agents.list(tenant, limit=limit, cursor=cursor)
     return page_of(page, AgentConfigResponse.of)
@@ -66,7 +66,8 @@ async def save_agent_config(
     """Save a new version of your agent configuration.
 
     Creates the configuration if it does not exist. Workers use a published version within five
-    seconds. Returns 422 `invalid_agent_config` for invalid settings.
+    seconds. A job selects it with `agent_config_name`. Returns 422 `invalid_agent_config` for
+    invalid settings.
     """
     agent = await agents.save(
         tenant, body.agent(tenant, name, type), publish=body.publish, expected_version=expected

@@ -2,6 +2,7 @@
 
 from collections.abc import AsyncIterator
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -11,7 +12,7 @@ from fastapi.sse import EventSourceResponse, ServerSentEvent
 from pydantic import BeforeValidator
 
 from gateway.application.dto.job_dto import BatchDTO, JobStatusDTO
-from gateway.application.ports.idempotency import StoredResponse
+from gateway.application.ports.idempotency import KeyRecord, KeyRecordFactory, StoredResponse
 from gateway.application.services.job_service import JobUnitOfWorkFactory
 from gateway.application.services.jobs import (
     JobStatusReader,
@@ -27,7 +28,7 @@ from gateway.domain.repositories.job_repository import JobFilter
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute, PreviousResponse
+from gateway.interface.http.api_route import ApiRoute, PendingKey, PreviousResponse
 from gateway.interface.http.disconnect import while_connected
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, require_digits
 from gateway.interface.schemas.llm.jobs import (
@@ -99,14 +100,15 @@ async def submit_job(
     request: Request,
     response: Response,
     wait: Wait = 0,
+    key: PendingKey = None,
 ) -> JobResponse:
     """Submit an LLM job.
 
     With `wait`, the response comes when the job finishes, or after that many seconds with its
     current status; the job keeps running either way. Repeating the request with the same
-    `Idempotency-Key` returns the job's current status. Returns 422 `unknown_llm_config` or
-    `unknown_prompt_template` for an unknown name and 429 `llm_budget_spent` if the daily budget is
-    used up.
+    `Idempotency-Key` returns the job's current status. Returns 422 `unknown_llm_config`,
+    `unknown_prompt_template` or `unknown_agent_config` for an unknown name and 429
+    `llm_budget_spent` if the daily budget is used up.
 
     An inactive configuration is replaced by its `fallbacks`, or else by the cheapest active one.
     Moderation checks only `prompt`, and asking for it with `single` returns 422 `invalid_job`.
@@ -114,7 +116,7 @@ async def submit_job(
     """
     container = get_container(request)
     if earlier is None:
-        job = await wait_for_submitted_job(container, tenant, body, wait, request)
+        job = await wait_for_submitted_job(container, tenant, body, wait, request, key)
     else:
         job = await _original_job(container.job_looks, tenant, earlier)
         job = await _wait_until_finished(request, container.job_watch, tenant, job, wait)
@@ -159,15 +161,20 @@ async def list_jobs(
 
 @router.post("/v1/jobs/batch", status_code=202, responses=errors(429))
 async def submit_batch(
-    body: BatchCreate, tenant: Writer, submissions: Service[JobSubmissions], response: Response
+    body: BatchCreate,
+    tenant: Writer,
+    submissions: Service[JobSubmissions],
+    response: Response,
+    key: PendingKey = None,
 ) -> BatchAccepted:
     """Submit a batch of up to 1000 jobs.
 
     Either all jobs are accepted or none. Returns 422 `invalid_job_batch` with the invalid job and
     the reason, and 429 `llm_budget_spent` if the daily budget is used up.
     """
-    batch = await submissions.submit_batch(tenant, body.dtos(), body.metadata)
-    response.headers["location"] = f"/v1/batches/{batch.batch_id}"
+    key_of = partial(_batch_key, key) if key else None
+    batch = await submissions.submit_batch(tenant, body.dtos(), body.metadata, key_of)
+    response.headers["location"] = _batch_url(batch)
     return BatchAccepted.model_validate(batch)
 
 
@@ -211,6 +218,7 @@ async def retry_job(
     looks: Service[JobStatusReader],
     earlier: PreviousResponse,
     response: Response,
+    key: PendingKey = None,
 ) -> JobResponse:
     """Retry a finished job as a new job.
 
@@ -222,6 +230,8 @@ async def retry_job(
     else:
         async with open_jobs(tenant) as work:
             job = await work.jobs.retry_job(job_id)
+            if key:
+                await work.add_keys(_job_key(key, job.job_id))
             await work.commit()
     response.headers["location"] = job_url(job)
     return JobResponse.of(job)
@@ -270,6 +280,7 @@ async def wait_for_submitted_job(
     body: JobCreate,
     wait: int,
     request: Request | None = None,
+    key: KeyRecordFactory | None = None,
 ) -> JobStatusDTO:
     """Submit a job and return its status once it finishes.
 
@@ -278,15 +289,28 @@ async def wait_for_submitted_job(
     """
     submissions = container.job_submissions
     watch = container.job_watch
+    job_id = watch.new_id() if wait else JobId.new()
+    record = _job_key(key, job_id) if key else None
     if wait == 0:
-        return await submissions.submit(tenant, body.dto())
-    job_id = watch.new_id()
+        return await submissions.submit(tenant, body.dto(job_id), record)
+
     async with watch.subscribe(tenant, job_id) as subscription:  # subscribe first to miss no update
-        job = await submissions.submit(tenant, body.dto(job_id))
+        job = await submissions.submit(tenant, body.dto(job_id), record)
         finished = watch.until_ended(tenant, job, timedelta(seconds=wait), subscription)
         return await (
             finished if request is None else while_connected(request, finished, otherwise=job)
         )
+
+
+def _job_key(key: KeyRecordFactory, job_id: JobId) -> KeyRecord:
+    """Build a job's key. It holds only the id, because a repeat reports the current state."""
+    return key(StoredResponse(status=202, body=orjson.dumps({"job_id": str(job_id)})))
+
+
+def _batch_key(key: KeyRecordFactory, batch: BatchDTO) -> KeyRecord:
+    body = BatchAccepted.model_validate(batch).model_dump_json().encode()
+    headers = {"content-type": "application/json", "location": _batch_url(batch)}
+    return key(StoredResponse(status=202, body=body, headers=headers))
 
 
 async def _original_job(
@@ -316,6 +340,10 @@ def _event(update: JobUpdate) -> ServerSentEvent:
 
 def job_url(job: JobStatusDTO) -> str:
     return f"/v1/jobs/{job.job_id}"
+
+
+def _batch_url(batch: BatchDTO) -> str:
+    return f"/v1/batches/{batch.batch_id}"
 
 
 def _json_or_text(raw: str) -> Any:

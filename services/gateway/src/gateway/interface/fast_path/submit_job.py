@@ -1,6 +1,6 @@
 """Fast path for valid ``POST /v1/jobs`` requests, bypassing ASGI and FastAPI.
 
-It never rejects a request. Those with an unusual format, an uncached key, a schema error or an
+It never rejects a request. Those with an unusual format, an uncached key, a schema error or a used
 ``Idempotency-Key`` go to the route in `job_controller`.
 """
 
@@ -9,8 +9,10 @@ from collections.abc import Mapping, Reversible
 from time import perf_counter
 
 from pydantic import TypeAdapter
+from starlette.exceptions import HTTPException
 from structlog.contextvars import bind_contextvars
 
+from gateway.application.ports.idempotency import IdempotentRequest, KeyRecordFactory, KeyTaken
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.controllers.job_controller import (
     MAX_WAIT_SECONDS,
@@ -18,6 +20,7 @@ from gateway.interface.controllers.job_controller import (
     wait_for_submitted_job,
 )
 from gateway.interface.fast_path.protocol import FastPathReply
+from gateway.interface.http.api_route import idempotent_request, parse_key
 from gateway.interface.http.context import SAFE_HEADERS, record_request, resolve_request_id
 from gateway.interface.schemas.llm.jobs import JobCreate, JobResponse
 from gateway.wiring.container import Container
@@ -60,10 +63,11 @@ class JobFastPath:
             return False
         try:
             job = JobCreate.model_validate(_read_json(body))
-        except (ValueError, RecursionError):
+            attempt = _keyed_request(caller, header_map, body)
+        except (ValueError, RecursionError, HTTPException):
             return False
         coroutine = self._respond(
-            caller, job, _WAITS[target], resolve_request_id(header_map.items()), reply
+            caller, job, attempt, _WAITS[target], resolve_request_id(header_map.items()), reply
         )
         self._tasks[reply] = asyncio.create_task(coroutine)
         return True
@@ -73,14 +77,23 @@ class JobFastPath:
         self._tasks.pop(reply).cancel()
 
     async def _respond(
-        self, caller: Caller, body: JobCreate, wait: int, request_id: str, reply: FastPathReply
+        self,
+        caller: Caller,
+        body: JobCreate,
+        attempt: IdempotentRequest | None,
+        wait: int,
+        request_id: str,
+        reply: FastPathReply,
     ) -> None:
         assert caller.tenant_id is not None
         started = perf_counter()
         REQUEST_ID.set(request_id)
         bind_contextvars(tenant_id=str(caller.tenant_id))
         try:
-            job = await wait_for_submitted_job(self._container, caller.tenant_id, body, wait)
+            key = await self._unused_key(attempt) if attempt else None
+            job = await wait_for_submitted_job(
+                self._container, caller.tenant_id, body, wait, key=key
+            )
             response = JobResponse.json_of(job)
             head = _ACCEPTED % (job_url(job).encode(), request_id.encode())
             # Jobs finish in bursts, and each write wakes a reader that evicts the CPU caches.
@@ -97,10 +110,25 @@ class JobFastPath:
             record_request("POST", _ROUTE, 202, perf_counter() - started, caller)
             reply(response, head)
 
+    async def _unused_key(self, attempt: IdempotentRequest) -> KeyRecordFactory:
+        store = self._container.idempotency
+        if await store.find(attempt):
+            raise KeyTaken
+        return await store.record_factory(attempt)
+
+
+def _keyed_request(
+    caller: Caller, headers: Mapping[bytes, bytes], body: bytes
+) -> IdempotentRequest | None:
+    header = headers.get(b"idempotency-key")
+    if header is None:
+        return None
+    key = parse_key(header.decode("latin-1"))
+    return idempotent_request(caller, key, body, template=_ROUTE, path=_ROUTE)
+
 
 def _is_plain(headers: Mapping[bytes, bytes]) -> bool:
     return (
         headers.get(b"content-type") == b"application/json"
         and b"content-length" in headers  # chunked bodies may carry trailer headers
-        and b"idempotency-key" not in headers
     )

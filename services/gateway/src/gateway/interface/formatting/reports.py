@@ -20,7 +20,7 @@ from shared.kernel.money import Money
 NO_VALUE: Final = "\N{EN DASH}"
 
 
-def figure(value: Amount | EstimatedCost | Dollars | int | None) -> str:
+def figure(value: Amount | EstimatedCost | Dollars | float | None) -> str:
     """Format a count or an amount. Costs show fractions of a cent."""
     language = current_language.get()
     if value is None:

@@ -15,6 +15,8 @@ from markupsafe import Markup, escape
 
 from commerce_agent.application.queries.conversation_queries import ConversationRow
 from commerce_agent.domain.services.text.money_format import format_money, in_major_units
+from commerce_agent.domain.value_objects.bank_readings import has_known_time
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import _, current_language, pgettext
 from shared.kernel.money import Money
@@ -76,6 +78,14 @@ def time_of_day(context: Context, at: datetime) -> str:
 @pass_context
 def date_and_time(context: Context, at: datetime) -> str:
     return f"{short_date(context, at)}, {time_of_day(context, at)}"
+
+
+@pass_context
+def paid_when(context: Context, at: datetime, currency: str) -> str:
+    """Format when money moved, without a time if only the day is known."""
+    if has_known_time(at, currency, str(context["zone"])):
+        return date_and_time(context, at)
+    return short_date(context, at)
 
 
 @pass_context
@@ -144,6 +154,19 @@ def money(amount: Money) -> str:
     return format_money(amount, current_language.get())
 
 
+def quantity(steps: int, unit: Unit) -> str:
+    return unit.format(steps, current_language.get())
+
+
+def grouped(steps: int, unit: Unit) -> str:
+    """Format a quantity with thousands separators, as the catalogue's pages show stock."""
+    return unit.format(steps, current_language.get(), grouped=True)
+
+
+def unit_price(step_price: Money, unit: Unit) -> str:
+    return unit.format_price(step_price, current_language.get())
+
+
 def money_in(minor_units: int, currency: str) -> str:
     return money(Money(minor_units, currency))
 
@@ -159,6 +182,21 @@ def money_input(amount: Money | None) -> str:
         return ""
     value = in_major_units(amount)
     return f"{value:,}".replace(",", ".") if amount.currency == "IDR" else str(value)
+
+
+def price_input(step_price: Money | None, unit: Unit | None) -> str:
+    """Format the price of a whole unit for an input field."""
+    return "" if step_price is None else money_input((unit or NO_UNIT).whole_price(step_price))
+
+
+def quantity_input(steps: int | None, unit: Unit | None) -> str:
+    """Format a quantity for an input field, without its unit."""
+    return "" if steps is None else (unit or NO_UNIT).number(steps, current_language.get())
+
+
+def input_mode(unit: Unit | None) -> str:
+    """Return the keypad for a quantity of this unit."""
+    return "decimal" if unit and unit.is_divisible else "numeric"
 
 
 def decimal_sign(currency: str) -> str:
@@ -202,9 +240,13 @@ FILTERS: Final = {
     "due_day": due_day,
     "time_or_date": time_or_date,
     "date_and_time": date_and_time,
+    "paid_when": paid_when,
     "short_date": short_date,
     "number": number,
     "money_input": money_input,
+    "price_input": price_input,
+    "quantity_input": quantity_input,
+    "input_mode": input_mode,
     "money_in": money_in,
     "as_money": as_money,
     "ago": ago,
@@ -213,6 +255,9 @@ FILTERS: Final = {
     "size": size,
     "dollars": dollars,
     "money": money,
+    "quantity": quantity,
+    "grouped": grouped,
+    "unit_price": unit_price,
     "rate": rate,
     "price": price,
     "name": name,

@@ -16,7 +16,10 @@ from starlette.responses import Response
 from gateway.application.ports.idempotency import (
     IdempotencyStore,
     IdempotentRequest,
+    KeyRecordFactory,
+    KeyTaken,
     OutcomeUnknown,
+    RequestInProgress,
     StoredResponse,
 )
 from gateway.application.services.auth import bearer as authentication
@@ -58,6 +61,19 @@ replay the stored response.
 """
 
 
+async def _pending_key(request: Request) -> KeyRecordFactory | None:
+    key: KeyRecordFactory | None = getattr(request.state, "pending_key", None)
+    return key
+
+
+PendingKey = Annotated[KeyRecordFactory | None, Depends(_pending_key)]
+"""The request's idempotency key, if it has a new one.
+
+A route that depends on this must store the key in the transaction of its work. Its requests can
+then be repeated after any crash, and never end in `OutcomeUnknown`.
+"""
+
+
 class ApiRoute(APIRoute):
     """A route that authenticates before reading the body, so anonymous bodies are never parsed."""
 
@@ -65,8 +81,12 @@ class ApiRoute(APIRoute):
         route_handler = super().get_route_handler()
         template = self.path
         parameters = QueryParameters.of(self.dependant)
-        reruns_on_replay = any(each.call is stored_response for each in self.dependant.dependencies)
-        grants_access = any(each.call is refresh_caller for each in self.dependant.dependencies)
+        dependencies = [dependency.call for dependency in self.dependant.dependencies]
+        reruns_on_replay = stored_response in dependencies
+        grants_access = refresh_caller in dependencies
+        handle_once = (
+            _handle_with_pending_key if _pending_key in dependencies else _handle_with_claim
+        )
         has_money = self.body_field is not None and takes_money(
             self.body_field.field_info.annotation
         )
@@ -84,20 +104,29 @@ class ApiRoute(APIRoute):
             container = get_container(request)
             caller = await authenticate(request)
             check_path_tenant(request, caller, self.dependant)
-            if "refusal" in request.scope["state"]:  # the fast path already failed with this error
-                raise request.scope["state"]["refusal"]
             header = request.headers.get("idempotency-key")
+            refusal = request.scope["state"].get("refusal")  # the fast path's error
+            # With a key the request is safe to run again, which stores or replays its response.
+            if refusal and (header is None or isinstance(refusal, Unavailable)):
+                raise refusal
             if request.method != "POST" or header is None:
                 return await handle(request)
-            attempt = await _idempotent_request(
-                request, caller, f"POST {template}", _parse_key(header), private=grants_access
+
+            attempt = idempotent_request(
+                caller,
+                parse_key(header),
+                await request.body(),
+                template=template,
+                path=request.url.path,
+                query=request.url.query,
+                private=grants_access,
             )
-            stored = await container.idempotency.begin(attempt)
-            if stored is None:
-                return await _handle_and_store(container.idempotency, attempt, request, handle)
-            if not reruns_on_replay or stored.status >= 400:
-                return _replayed(stored)
-            request.state.earlier_answer = stored
+            outcome = await handle_once(container.idempotency, attempt, request, handle)
+            if isinstance(outcome, Response):
+                return outcome
+            if not reruns_on_replay or outcome.status >= 400:
+                return _replayed(outcome)
+            request.state.earlier_answer = outcome
             response = await handle(request)
             response.headers[_REPLAYED] = "true"
             return response
@@ -121,34 +150,58 @@ async def authenticate(request: Request) -> Caller:
     return caller
 
 
-async def _idempotent_request(
-    request: Request, caller: Caller, route: str, key: str, *, private: bool
+def idempotent_request(
+    caller: Caller,
+    key: str,
+    body: bytes,
+    *,
+    template: str,
+    path: str,
+    query: str = "",
+    private: bool = False,
 ) -> IdempotentRequest:
     """``private``: the response may hold a key or a link, so no other key gets it replayed."""
     digest = hashlib.sha256()
-    query = "&".join(
-        part for part in request.url.query.split("&") if not part.startswith(_WAIT_PARAMETER)
-    )
-    for part in (
-        request.url.path,
-        query,
-        str(caller.key_id if private else caller.member_id or ""),
-    ):
+    query = "&".join(part for part in query.split("&") if not part.startswith(_WAIT_PARAMETER))
+    for part in (path, query, str(caller.key_id if private else caller.member_id or "")):
         digest.update(part.encode() + b"\n")
-    digest.update(await request.body())
+    digest.update(body)
     return IdempotentRequest(
         holder=caller.tenant_id or caller.key_id,
         tenant_id=caller.tenant_id,
-        route=route,
+        route=f"POST {template}",
         key=key,
         fingerprint=digest.digest(),
     )
 
 
-async def _handle_and_store(
+async def _handle_with_pending_key(
     store: IdempotencyStore, attempt: IdempotentRequest, request: Request, handle: Handler
-) -> Response:
-    """Handle the first request with an idempotency key and store its response."""
+) -> Response | StoredResponse:
+    """Return an earlier response, or run a route that stores the key with its work."""
+    if stored := await store.find(attempt):
+        return stored
+
+    to_record = await store.record_factory(attempt)
+    request.state.pending_key = to_record
+    try:
+        response = await _handle_or_problem(request, handle)
+        if response.status_code >= 400 and not _is_temporary(response):
+            await store.add(to_record(_to_stored(response)))
+    except KeyTaken as error:
+        if stored := await store.find(attempt):
+            return stored
+        raise RequestInProgress from error  # a gateway of 0.5.0 claimed the key and released it
+    return response
+
+
+async def _handle_with_claim(
+    store: IdempotencyStore, attempt: IdempotentRequest, request: Request, handle: Handler
+) -> Response | StoredResponse:
+    """Return an earlier response, or claim the key, run the route and store its response."""
+    if stored := await store.begin(attempt):
+        return stored
+
     try:
         response = await _handle_or_problem(request, handle)
     except CommitUnclear as error:  # keep the key locked, or a retry might repeat the work
@@ -156,7 +209,7 @@ async def _handle_and_store(
     except Exception:
         await store.forget(attempt)
         raise
-    if response.status_code >= 500 or response.status_code == 429:
+    if _is_temporary(response):
         await store.forget(attempt)
     else:
         try:
@@ -165,6 +218,10 @@ async def _handle_and_store(
             # The work is done regardless. A retry gets `OutcomeUnknown`.
             log.warning("idempotent_answer_not_kept", route=attempt.route)
     return response
+
+
+def _is_temporary(response: Response) -> bool:
+    return response.status_code >= 500 or response.status_code == 429
 
 
 def _replayed(stored: StoredResponse) -> Response:
@@ -192,7 +249,7 @@ def bearer(request: Request) -> str | None:
     return authentication.bearer(request.headers.get("authorization"))
 
 
-def _parse_key(header: str) -> str:
+def parse_key(header: str) -> str:
     """Parse an Idempotency-Key: a quoted string in the IETF draft, but usually sent bare."""
     quoted = _QUOTED.match(header.strip())
     key = re.sub(r"\\(.)", r"\1", quoted[1]) if quoted else header.strip()

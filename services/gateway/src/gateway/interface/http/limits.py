@@ -20,6 +20,8 @@ MAX_SHEET_BYTES = 25_000_000
 MAX_CHAT_FILE_BYTES = 16_000_000
 MAX_CHAT_FILE_BODY_BYTES = 22_000_000
 """The largest chat file in base64, plus its caption."""
+_MAX_CHAT_VALUES = MAX_BODY_BYTES
+"""Only its file may make a message large: parsing 22 MB of small values would take 450 MB."""
 _CHAT = re.compile(
     r"/(?:v1/crm/tenants/[^/]+/conversations|simulator/api/tenants/[^/]+/customers)/[^/]+/messages"
 )
@@ -61,7 +63,10 @@ class RequestLimits:
         timeout = (
             self._timeout_seconds if limit < MAX_CHAT_FILE_BYTES else _LARGE_BODY_TIMEOUT_SECONDS
         )
-        await self._app(scope, _LimitedReceive(receive, limit, timeout), send)
+        receive = _LimitedReceive(receive, limit, timeout)
+        if _CHAT.fullmatch(scope["path"]):
+            receive = _with_few_values(receive)
+        await self._app(scope, receive, send)
 
 
 class _LimitedReceive:
@@ -88,6 +93,22 @@ class _LimitedReceive:
             if self._bytes_read > self._limit:
                 raise ContentTooLarge(self._limit)
         return message
+
+
+def _with_few_values(receive: Receive) -> Receive:
+    """Wrap ``receive`` to refuse a JSON body with too many values, before it is parsed."""
+    count = 0
+
+    async def receive_and_count() -> Message:
+        nonlocal count
+        message = await receive()
+        count += sum(message.get("body", b"").count(mark) for mark in b",[{")
+        if count > _MAX_CHAT_VALUES:
+            detail = f"The request body has more than {_MAX_CHAT_VALUES} values."
+            raise HTTPException(413, detail, {"connection": "close"})
+        return message
+
+    return receive_and_count
 
 
 def _limit(scope: Scope) -> int:

@@ -75,7 +75,8 @@ class ShopTools:
         """List products with their variants, prices and stock, by part of a name or SKU.
 
         Quote a variant's `current_price`: `price` is the regular one, also during a sale.
-        A variant with `track_stock: false` is made to order: its `stock` means nothing.
+        With a `unit`, quantities count its `steps` and prices are those of one step.
+        A variant with `track_stock: false` has no count: read `in_stock`, not `stock`.
         """
         query = {"search": search, "sold_out": only_sold_out, "limit": limit, "cursor": cursor}
         return await self.api.call("GET", "/products", query=query)
@@ -101,7 +102,7 @@ class ShopTools:
     async def set_stock(
         self, product_id: UUID, variant_id: UUID, on_hand: Annotated[int, Field(ge=0)]
     ) -> Json:
-        """Set the units of a variant in the shop, including those that orders have reserved."""
+        """Set a variant's stock in steps of its `unit`, including what orders have reserved."""
         path = f"/products/{product_id}/variants/{variant_id}"
         return await self.api.call("PATCH", path, body={"on_hand": on_hand})
 

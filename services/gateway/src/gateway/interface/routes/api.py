@@ -25,14 +25,29 @@ from gateway.interface.console import stream as console_stream
 from gateway.interface.console.audit_log import page as audit_log_page
 from gateway.interface.console.broadcasts import consent, editor
 from gateway.interface.console.broadcasts import pages as broadcast_pages
-from gateway.interface.console.catalogue import bulk, grid, options, price_changes, products, sales
+from gateway.interface.console.catalogue import (
+    bulk,
+    grid,
+    options,
+    price_changes,
+    products,
+    read_lists,
+    sales,
+    units,
+)
 from gateway.interface.console.delivery import orders as order_shipping
 from gateway.interface.console.delivery import settings as delivery_settings
 from gateway.interface.console.delivery import shipping as shipping_settings
 from gateway.interface.console.follow_ups import chat as chat_follow_ups
 from gateway.interface.console.follow_ups import settings as follow_up_settings
 from gateway.interface.console.money import accounts as money_accounts
-from gateway.interface.console.money import bank, bank_lines, courier_payouts, statements
+from gateway.interface.console.money import (
+    bank,
+    bank_lines,
+    courier_payouts,
+    private_lines,
+    statements,
+)
 from gateway.interface.console.orders import cod_refund, refund_items
 from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.pricing import order_adjustments, rates, tax
@@ -67,6 +82,7 @@ from gateway.interface.controllers import (
     agent_config_controller,
     health_controller,
     job_controller,
+    job_retry_controller,
     llm_budget_controller,
     llm_config_controller,
     llm_preset_controller,
@@ -97,6 +113,7 @@ def include_routes(app: FastAPI) -> None:
     dependencies that this application does not use.
     """
     for router in (
+        job_retry_controller.router,  # before /v1/jobs/{job_id}
         job_controller.router,
         *CRM_ROUTERS,
         stream_controller.router,
@@ -151,12 +168,15 @@ def include_routes(app: FastAPI) -> None:
         courier_payouts.router,
         bank.router,
         bank_lines.router,
+        private_lines.router,
         stock.router,
         imports.products_router,  # before the routes that would match "import" as an id
         imports.customers_router,
+        read_lists.router,
         bulk.router,
         sales.router,
         grid.router,
+        units.router,
         price_changes.router,
         products.router,
         options.router,

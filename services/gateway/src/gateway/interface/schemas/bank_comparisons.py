@@ -39,6 +39,14 @@ class BankComparisonResponse(ResponseBody):
     difference: BankDifference | None
     unexplained_line_count: int
     missing_entry_count: int
+    private_lines: BankAmount = Field(
+        description="The part of `difference.unexplained_lines` that is not the shop's."
+    )
+    private_line_count: int = Field(description="They are also in `unexplained_line_count`.")
+    missing_receipt_count: int = Field(
+        description="Customers' recorded transfers within the lines' days that no line shows."
+    )
+    later_receipt_count: int = Field(description="Such transfers after those days.")
 
     @classmethod
     def of(cls, comparison: BankComparison) -> Self:
@@ -62,4 +70,8 @@ class BankComparisonResponse(ResponseBody):
             difference=difference,
             unexplained_line_count=comparison.unexplained_lines.count,
             missing_entry_count=comparison.missing_entries.count,
+            private_lines=amount(comparison.private_lines.amount),
+            private_line_count=comparison.private_lines.count,
+            missing_receipt_count=comparison.missing_receipts.count,
+            later_receipt_count=comparison.later_receipts.count,
         )

@@ -2,6 +2,7 @@
 
 import re
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
@@ -22,9 +23,12 @@ from pydantic import (
 )
 from pydantic_core import CoreSchema, core_schema
 
-from commerce_agent.application.services.bank_lines.service import ReadingResult, Suggestions
+from commerce_agent.application.services.bank_lines.service import ReadingResult
+from commerce_agent.application.services.bank_lines.suggestions import Suggestions
 from commerce_agent.application.services.payments.booking import ReceiptOptions
 from commerce_agent.domain.entities.bank_line import BankLine, LineOrigin, LinkKind
+from commerce_agent.domain.services.bank_lines.candidates import Candidate
+from commerce_agent.domain.services.bank_lines.ranking import certain_candidate
 from commerce_agent.domain.value_objects.bank_readings import BankReading, IncomingLine, LineSource
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -126,7 +130,7 @@ class BankLinesCreate(RequestBody):
 
 
 class BankLineApplication(RequestBody):
-    """What a line stands for. Give `orders` or `entry_ids`."""
+    """What a line stands for. Give `orders`, `entry_ids` or `candidate`."""
 
     orders: list[PaidOrder] = Field(
         default=[], max_length=limits.PAID_ORDERS, description="Book it as their payment."
@@ -136,6 +140,15 @@ class BankLineApplication(RequestBody):
         max_length=limits.PAID_ORDERS,
         description="Link it to payments, refunds, expenses or moves that are already recorded.",
     )
+    candidate: list[UUID] = Field(
+        default=[],
+        max_length=limits.PAID_ORDERS,
+        description="Accept the one of the line's `candidates` that has these `ids`.",
+    )
+    accept_near: bool = Field(
+        default=False,
+        description="Let a near amount settle the orders, or correct the recorded payments to it.",
+    )
     allow_partial: bool = Field(default=False, description="Accept less than is due.")
     allow_overpayment: bool = Field(default=False, description="Book a surplus as unapplied.")
     as_unapplied: bool = Field(default=False, description="Book all of it as the customer's.")
@@ -143,7 +156,9 @@ class BankLineApplication(RequestBody):
 
     @model_validator(mode="after")
     def _check_choice(self) -> Self:
-        if bool(self.orders) == bool(self.entry_ids):
+        if self.candidate and (self.orders or self.entry_ids):
+            raise ValueError("give candidate without orders and entry_ids")
+        if not self.candidate and bool(self.orders) == bool(self.entry_ids):
             raise ValueError("give either orders or entry_ids")
         if len(self.claims()) < len(self.orders):
             raise ValueError("name each order once")
@@ -153,7 +168,15 @@ class BankLineApplication(RequestBody):
         return {each.order_id: each.amount.money() if each.amount else None for each in self.orders}
 
     def options(self) -> ReceiptOptions:
-        return self.build(ReceiptOptions, but=("orders", "entry_ids"))
+        return self.build(ReceiptOptions, but=("orders", "entry_ids", "candidate"))
+
+
+class PrivateLinesCreate(RequestBody):
+    line_ids: list[UUID] = Field(max_length=limits.PRIVATE_LINES)
+
+
+class PrivateLinesResult(ResponseBody):
+    line_ids: list[UUID] = Field(description="Those of the given lines that are now private.")
 
 
 class BankLineUndo(RequestBody):
@@ -194,6 +217,35 @@ class BankSuggestions(ResponseBody):
     entries: list[SuggestedEntry]
 
 
+class BankCandidate(ResponseBody):
+    """Recorded entries and open orders of one payer that together explain a line."""
+
+    ids: list[UUID] = Field(description="Apply them as `candidate` to accept it.")
+    entries: list[SuggestedEntry]
+    order_ids: list[OrderId]
+    expected: BankAmount = Field(description="What is recorded and due. The line's may be near it.")
+    is_likely: bool = Field(description="False for what is probably a coincidence.")
+    is_certain: bool = Field(description="True if it fits well and no other is as likely.")
+
+    @classmethod
+    def list_for(cls, line: BankLine, candidates: Sequence[Candidate]) -> list[Self]:
+        certain = certain_candidate(line, candidates)
+        return [
+            from_attributes(
+                cls,
+                candidate,
+                ids=sorted(candidate.ids),
+                order_ids=[order.id for order in candidate.orders],
+                expected=BankAmount(
+                    amount=Decimal(candidate.expected.exact), currency=line.currency
+                ),
+                is_certain=candidate is certain,
+            )
+            for candidate in candidates
+            if candidate.can_be_accepted
+        ]
+
+
 class BankLineResponse(ResponseBody):
     id: UUID
     external_id: str | None = Field(description="The `id` with which a program added it.")
@@ -207,10 +259,14 @@ class BankLineResponse(ResponseBody):
     origin: LineOrigin | None = Field(description="Set if it is marked as no customer's transfer.")
     sources: list[LineSource]
     is_explained: bool
+    is_private: bool = Field(description="Marked as not the shop's. It stays unexplained.")
     links: list[BankLinkResponse]
     explained_by: str = Field(description="`bank` if no person did.")
     explained_at: datetime | None
     suggestions: BankSuggestions
+    candidates: list[BankCandidate] = Field(
+        description="The likeliest first. Unlike `suggestions`, it has sums and all near amounts."
+    )
     created_at: datetime
 
     @classmethod
@@ -224,6 +280,7 @@ class BankLineResponse(ResponseBody):
             amount=BankAmount(amount=line.amount, currency=line.currency),
             balance=None if balance is None else BankAmount(amount=balance, currency=line.currency),
             suggestions=suggestions,
+            candidates=BankCandidate.list_for(line, suggestions.candidates),
         )
 
 

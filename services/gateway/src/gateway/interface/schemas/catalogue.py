@@ -2,9 +2,9 @@
 
 from collections.abc import Mapping
 from datetime import date
-from typing import Annotated
+from typing import Annotated, Self
 
-from pydantic import AliasChoices, ConfigDict, Field
+from pydantic import AliasChoices, ConfigDict, Field, model_validator
 
 from commerce_agent.application.services.variants import VariantChange
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
@@ -22,12 +22,13 @@ from commerce_agent.domain.value_objects.catalogue.prices import (
     QuantityPrice,
     SalePrice,
 )
-from commerce_agent.domain.value_objects.catalogue.stock import CountReason
+from commerce_agent.domain.value_objects.catalogue.stock import CountReason, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.money import AmountInput, MoneyInput
 from gateway.interface.schemas.options import OptionGroupResponse, OptionGroups
+from gateway.interface.schemas.units import PackBody, ShownPack, ShownUnit, UnitBody
 from shared.kernel import limits
 
 Name = Annotated[str, Field(max_length=limits.NAME)]
@@ -87,7 +88,20 @@ Axes = Annotated[list[AxisBody], Field(max_length=MAX_AXES)]
 QuantityPrices = Annotated[list[QuantityPriceBody], Field(max_length=MAX_QUANTITY_PRICES)]
 
 
-class VariantCreate(RequestBody):
+class _StockModeBody(RequestBody):
+    stock_mode: StockMode | None = Field(
+        default=None, description="Sets `track_stock`, which is true only for `counted`."
+    )
+
+    @model_validator(mode="after")
+    def _agrees_with_track_stock(self) -> Self:
+        is_counted = self.stock_mode is StockMode.COUNTED
+        if self.stock_mode and self.changes().get("track_stock") not in (None, is_counted):
+            raise ValueError("`track_stock` contradicts `stock_mode`; send only one of them")
+        return self
+
+
+class VariantCreate(_StockModeBody):
     sku: str = Field(max_length=limits.SKU)
     name: str = Field(default="", max_length=limits.VARIANT_NAME)
     price: AmountInput
@@ -100,10 +114,20 @@ class VariantCreate(RequestBody):
     cost: AmountInput | None = None
     quantity_prices: QuantityPrices = []
     sale: SaleBody | None = None
+    unit: UnitBody = UnitBody()
+    pack: PackBody | None = Field(
+        default=None, description="A pack has no stock or cost of its own."
+    )
 
     def draft(self) -> VariantDraft:
+        mode = self.stock_mode or StockMode.of(track_stock=self.track_stock, not_counted=False)
         return self.build(
             VariantDraft,
+            unit=self.unit.unit(),
+            pack=self.pack.pack() if self.pack else None,
+            but={"stock_mode"},
+            track_stock=mode is StockMode.COUNTED,
+            not_counted=mode is StockMode.NOT_COUNTED,
             price=self.price.money(),
             cost=self.cost.money() if self.cost else None,
             quantity_prices=[each.step() for each in self.quantity_prices],
@@ -166,7 +190,7 @@ StockReason = Annotated[
 ]
 
 
-class VariantUpdate(RequestBody):
+class VariantUpdate(_StockModeBody):
     """Changes to a variant. Omitted fields keep their values; `on_hand` includes reserved stock."""
 
     name: str | None = Field(default=None, max_length=limits.VARIANT_NAME)
@@ -181,9 +205,17 @@ class VariantUpdate(RequestBody):
     active: bool | None = None
     weight_grams: Weight | None = None
     track_stock: bool | None = None
+    sold_out_today: bool | None = Field(
+        default=None, description="Only without a count. It ends at the shop's midnight."
+    )
     low_stock_at: OnHand | None = Field(default=None, description="Null for the shop's limit.")
     cost: AmountInput | None = Field(default=None, description="Null removes it.")
     quantity_prices: QuantityPrices | None = Field(default=None, description="Replaces all.")
+    unit: UnitBody | None = Field(default=None, description="Its `steps` cannot change.")
+    pack: PackBody | None = Field(
+        default=None,
+        description="Available stock moves to the variant that it holds. Null ends it.",
+    )
     sale: SaleBody | None = Field(default=None, description="Null ends it.")
 
 
@@ -196,6 +228,7 @@ class VariantBulkChange(RequestBody):
     sku: str = Field(max_length=limits.SKU)
     price: AmountInput | None = None
     on_hand: OnHand | None = Field(default=None, description="Includes reserved stock.")
+    stock_mode: StockMode | None = None
     sale: SaleBody | None = Field(default=None, description="Null ends it.")
 
     def change(self) -> VariantChange:
@@ -204,6 +237,7 @@ class VariantBulkChange(RequestBody):
             sku=self.sku,
             price=self.price.money() if self.price else None,
             on_hand=self.on_hand,
+            stock_mode=self.stock_mode,
             sale=sale if "sale" in self.model_fields_set else ...,
         )
 
@@ -225,8 +259,14 @@ class VariantResponse(ResponseBody):
     active: bool
     weight_grams: int = 0
     track_stock: bool = True
-    in_stock: bool = Field(default=True, description="Always true if the stock is not tracked.")
+    in_stock: bool = Field(
+        default=True, description="Without a count, true unless `sold_out_today`."
+    )
+    stock_mode: StockMode = StockMode.COUNTED
+    sold_out_today: bool = False
     low_stock_at: int | None = None
+    unit: ShownUnit = UnitBody()
+    pack: ShownPack = None
     quantity_prices: list[QuantityPriceBody] = []
     sale: SaleBody | None = Field(default=None, description="Null once its last day is over.")
     current_price: MoneyAmount | None = Field(

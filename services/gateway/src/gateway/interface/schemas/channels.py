@@ -127,6 +127,10 @@ class ChannelResponse(ResponseBody):
     unable_to_send_since: datetime | None = Field(
         default=None, description="When the number's current outage began."
     )
+    heard_until: datetime | None = Field(
+        default=None,
+        description="Messages sent after this may be missing. Null once the number has caught up.",
+    )
     ai_mode: AiMode | None = Field(default=None, description="Null until one is chosen.")
     allows_demo_model: bool = False
     awaits_private_contacts: bool = Field(

@@ -17,7 +17,8 @@ from commerce_agent.domain.value_objects.deposits import (
 from commerce_agent.domain.value_objects.ids import CustomerId, MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from gateway.interface.schemas.common import MoneyAmount, PageOf, RequestBody, ResponseBody
-from gateway.interface.schemas.money import MinorUnitsInput, MoneyInput
+from gateway.interface.schemas.money import AmountInput, MinorUnitsInput, MoneyInput
+from shared.kernel import limits
 
 
 class DepositRuleBody(RequestBody):
@@ -113,6 +114,18 @@ class CollectLater(RequestBody):
     )
 
 
+class OpeningBalanceCreate(RequestBody):
+    amount: AmountInput
+    note: str = Field(default="", max_length=limits.ORDER_NOTE)
+    due_at: AwareDatetime | None = Field(
+        default=None, description="By default after the shop's `due_days`."
+    )
+
+
+class OpeningBalanceCorrection(RequestBody):
+    amount: AmountInput = Field(description="What was owed before any payment. Zero cancels it.")
+
+
 class ReceivableResponse(ResponseBody):
     order_id: OrderId
     number: str
@@ -133,6 +146,7 @@ class ReceivableResponse(ResponseBody):
     is_payout_late: bool = Field(description="The courier's `payout_days` are over.")
     collect_later: bool
     fulfilment_status: FulfilmentStatus
+    is_opening_balance: bool = False
 
 
 class CourierDebtResponse(ResponseBody):

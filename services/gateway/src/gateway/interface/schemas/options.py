@@ -7,6 +7,7 @@ from pydantic import Field
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.catalogue.options import (
     MAX_CHOICES,
+    MAX_COUNT,
     MAX_GROUPS,
     OptionChoice,
     OptionGroup,
@@ -21,7 +22,9 @@ OptionName = Annotated[str, Field(max_length=limits.OPTION_NAME)]
 
 class OptionChoiceBody(RequestBody):
     name: OptionName
-    surcharge: AmountInput | None = Field(default=None, description="Added to each unit's price.")
+    surcharge: AmountInput | None = Field(
+        default=None, description="Added to each whole unit's price."
+    )
     active: bool = True
 
     def choice(self, currency: str) -> OptionChoice:
@@ -38,7 +41,14 @@ class OptionGroupBody(RequestBody):
 
     name: OptionName
     required: bool = False
-    multiple: bool = Field(default=False, description="Several choices can be combined.")
+    multiple: bool = Field(default=False, description="Several choices can be combined or counted.")
+    exactly: int | None = Field(
+        default=None,
+        ge=2,
+        le=MAX_COUNT,
+        description="The counts of a line's choices must add up to this. Sets `required` and "
+        "`multiple`.",
+    )
     choices: list[OptionChoiceBody] = Field(min_length=1, max_length=MAX_CHOICES)
 
     def group(self, currency: str) -> OptionGroup:
@@ -47,6 +57,7 @@ class OptionGroupBody(RequestBody):
             choices=tuple(each.choice(currency) for each in self.choices),
             required=self.required,
             multiple=self.multiple,
+            exactly=self.exactly,
         )
 
 
@@ -58,9 +69,17 @@ class OptionBody(RequestBody):
 
     group: OptionName
     choice: OptionName
+    count: int = Field(
+        default=1,
+        ge=1,
+        le=MAX_COUNT,
+        strict=True,
+        description="Multiplies the surcharge. Above 1 only in a `multiple` group. A choice that "
+        "is listed twice counts once, with its larger count.",
+    )
 
     def request(self) -> OptionRequest:
-        return OptionRequest(self.choice, self.group)
+        return OptionRequest(self.choice, self.group, self.count)
 
 
 Options = Annotated[list[OptionBody], Field(max_length=MAX_GROUPS * MAX_CHOICES)]
@@ -76,10 +95,14 @@ class OptionGroupResponse(ResponseBody):
     name: str
     required: bool
     multiple: bool
+    exactly: int | None = None
     choices: list[OptionChoiceResponse]
 
 
 class ChosenOptionResponse(ResponseBody):
     group: str
     choice: str
-    surcharge: MoneyAmount = Field(description="Included in the line's `unit_price`.")
+    surcharge: MoneyAmount = Field(
+        description="For all of `count`. Included in the line's `unit_price`."
+    )
+    count: int = 1

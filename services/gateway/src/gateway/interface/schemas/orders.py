@@ -12,6 +12,7 @@ from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.pricing import MAX_TIERS, DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.catalogue.prices import PriceKind
@@ -34,6 +35,7 @@ from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.money import AmountInput, MoneyInput
 from gateway.interface.schemas.options import ChosenOptionResponse, Options
 from gateway.interface.schemas.pricing import AdjustmentsResponse, DealResponse, RefundsResponse
+from gateway.interface.schemas.units import ShownPack, ShownUnit, UnitBody
 from shared.kernel import limits
 from shared.kernel.money import Money
 
@@ -180,7 +182,7 @@ class OrderCreate(RequestBody):
 class ItemAdd(RequestBody):
     product_id: ProductId
     variant_id: VariantId
-    quantity: int = Field(default=1, strict=True, ge=1, le=100_000)
+    quantity: int = Field(default=1, strict=True, ge=1, le=MAX_LINE_STEPS)
     options: Options = []
     note: str = Field(default="", max_length=limits.LINE_NOTE)
 
@@ -208,7 +210,7 @@ class CustomItemChange(RequestBody):
 
 
 class ItemQuantity(CustomItemChange):
-    quantity: int = Field(strict=True, ge=0, le=100_000, description="0 removes the line.")
+    quantity: int = Field(strict=True, ge=0, le=MAX_LINE_STEPS, description="0 removes the line.")
     options: Options | None = Field(default=None, description="Replaces the line's options.")
     note: str | None = Field(default=None, max_length=limits.LINE_NOTE)
 
@@ -312,6 +314,8 @@ class OrderLineResponse(ResponseBody):
         default=False,
         description="Staff named and priced it. Its ids name no product, and its `sku` is empty.",
     )
+    unit: ShownUnit = UnitBody()
+    pack: ShownPack = None
     price_kind: PriceKind = PriceKind.REGULAR
     regular_unit_price: MoneyAmount | None = Field(
         default=None, description="The unit price without a quantity price or a price list."
@@ -499,6 +503,9 @@ class OrderResponse(ResponseBody):
     is_silent: bool = Field(
         default=False, description="The customer gets only the messages that staff ask for."
     )
+    is_opening_balance: bool = Field(
+        default=False, description="A debt from before the shop's books. It is no sale."
+    )
     confirmed_at: datetime | None
     created_at: datetime
     version: int
@@ -561,6 +568,7 @@ async def order_filter(
     ] = "",
     fulfilment_status: FulfilmentStatus | None = None,
     payment_method: PaymentMethod | None = None,
+    include_opening_balances: bool = False,
 ) -> OrderFilter:
     return OrderFilter(
         statuses=[status] if status else [],
@@ -570,6 +578,7 @@ async def order_filter(
         search=search,
         fulfilment_status=fulfilment_status,
         payment_method=payment_method,
+        include_opening_balances=include_opening_balances,
     )
 
 
@@ -593,6 +602,18 @@ class OrderPlacement(RequestBody):
     deposit: DepositRuleBody | None = Field(
         default=None, description="Replaces the deposit rules. 100 percent asks for the total."
     )
+    on_tab: bool = Field(
+        default=False,
+        description="A pick-up that the customer takes now and pays later. It sends no messages,"
+        " and leaves the basket alone.",
+    )
+
+    @field_validator("on_tab")
+    @classmethod
+    def _refuse_payment_terms(cls, on_tab: bool, info: ValidationInfo) -> bool:
+        if on_tab and (info.data.get("payment_method") or info.data.get("deposit")):
+            raise ValueError("a sale on a tab has no payment_method and no deposit")
+        return on_tab
 
     @field_validator("items")
     @classmethod

@@ -6,6 +6,7 @@ from uuid import UUID
 
 from pydantic import Field
 
+from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
 from commerce_agent.domain.value_objects.ids import VoucherId
 from commerce_agent.domain.value_objects.orders.deals import DealStatus
 from commerce_agent.domain.value_objects.pricing import (
@@ -67,7 +68,7 @@ class ShippingFeeBody(RequestBody):
 
 class RefundLine(RequestBody):
     line_id: UUID = Field(description="The `id` of one of the order's lines.")
-    quantity: int = Field(strict=True, ge=1, le=100_000)
+    quantity: int = Field(strict=True, ge=1, le=MAX_LINE_STEPS)
 
 
 class AppliedVoucherResponse(ResponseBody):

@@ -15,6 +15,10 @@ from shared.kernel.money import Money
 _PAID_AT = "The date on the bank's statement. The books count the day on which it is recorded."
 _PAID_INTO = "The number or the bank of one of the shop's accounts."
 _OVERPAYMENT = "Accept more than is due, and book the rest as unapplied."
+_NEAR = (
+    "Let anything from what is due without its unique code up to the next Rp1.000 settle it. The"
+    " difference becomes a `rounding` charge. Cash is not rounded up."
+)
 _UNAPPLIED = "Pay nothing with it: it is the customer's until it is refunded or applied."
 _HONOUR = "Pay an expired order although its voucher has been used up since."
 
@@ -27,6 +31,7 @@ class _Receipt(RequestBody):
     )
     allow_overpayment: bool = Field(default=False, description=_OVERPAYMENT)
     allow_partial: bool = Field(default=False, description="Accept less than is due.")
+    accept_near: bool = Field(default=False, description=_NEAR)
     fee: AmountInput | None = Field(
         default=None, description="What a courier or a bank kept. It counts as paid."
     )
@@ -43,6 +48,7 @@ class _Receipt(RequestBody):
             note=self.note,
             allow_overpayment=self.allow_overpayment,
             allow_partial=self.allow_partial,
+            accept_near=self.accept_near,
             fee=self.fee.money() if self.fee else None,
             paid_at=self.paid_at,
             paid_into=self.paid_into,
@@ -59,6 +65,12 @@ class PaymentRecord(_Receipt):
         return {**super().options(), "as_unapplied": self.as_unapplied}
 
 
+class DebtPaymentRecord(_Receipt):
+    """Money for a customer's debts."""
+
+    allow_partial: bool = Field(default=True, description="Let it pay a part of a debt.")
+
+
 class ProofApproval(RequestBody):
     """The money that arrived for a payment proof."""
 
@@ -68,6 +80,7 @@ class ProofApproval(RequestBody):
     allow_partial: bool = Field(default=False, description="Accept less than is due.")
     allow_overpayment: bool = Field(default=False, description=_OVERPAYMENT)
     as_unapplied: bool = Field(default=False, description=_UNAPPLIED)
+    accept_near: bool = Field(default=False, description=_NEAR)
     paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
     paid_into: str | None = Field(default=None, max_length=limits.PAID_INTO, description=_PAID_INTO)
     honour_voucher: bool = Field(default=False, description=_HONOUR)
@@ -111,6 +124,9 @@ class PaymentApplication(RequestBody):
 class PaymentCorrection(RequestBody):
     """The right details of a recorded payment. Omitted ones stay."""
 
+    amount: AmountInput | None = Field(
+        default=None, description="What came, if the unique code was left out or it was rounded up."
+    )
     method: ManualMethod | None = None
     paid_into: str | None = Field(default=None, max_length=limits.PAID_INTO, description=_PAID_INTO)
     paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)

@@ -5,15 +5,20 @@ from typing import Annotated
 
 from pydantic import Field
 
+from commerce_agent.application.services.returns.counter_returns import (
+    CounterReturn,
+)
 from commerce_agent.application.services.returns.return_service import ReturnItem
-from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY
+from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStatus
+from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects import ids
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.money import MoneyInput
 from gateway.interface.schemas.payments import RefundWay
+from gateway.interface.schemas.units import ShownUnit, UnitBody
 from shared.kernel import limits
 
 Answer = Annotated[str, Field(max_length=limits.RETURN_NOTE, description="Sent to the customer.")]
@@ -21,7 +26,7 @@ Answer = Annotated[str, Field(max_length=limits.RETURN_NOTE, description="Sent t
 
 class ReturnItemBody(RequestBody):
     line_id: ids.LineId
-    quantity: int = Field(default=1, strict=True, ge=1, le=MAX_QUANTITY)
+    quantity: int = Field(default=1, strict=True, ge=1, le=MAX_LINE_STEPS)
     reason: ReturnReason
     note: str = Field(
         default="", max_length=limits.RETURN_NOTE, description="The customer's words."
@@ -79,6 +84,12 @@ class ReturnRefund(RefundWay):
     by_hand: bool = Field(default=False, description="You have sent the money yourself.")
 
 
+class CounterReturnCreate(ReturnCreate, ReturnArrival, ReturnRefund):
+    def counter_return(self) -> CounterReturn:
+        items = [each.item() for each in self.items]
+        return CounterReturn(items=items, **self.model_dump(exclude={"items"}))
+
+
 class ReturnPolicyBody(RequestBody):
     text: str = Field(default="", description="The terms that the agent tells customers.")
     days: int | None = Field(
@@ -105,6 +116,7 @@ class ReturnLineResponse(ResponseBody):
     variant_id: ids.VariantId
     name: str
     quantity: int
+    unit: ShownUnit = UnitBody()
     reason: ReturnReason
     note: str
     wanted: WantedItemResponse | None

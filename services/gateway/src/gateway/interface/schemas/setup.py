@@ -32,6 +32,9 @@ class SetupResponse(ResponseBody):
     knowledge: bool = False
     alerts: bool = False
     shipping: bool = False
+    alert_route: bool = Field(
+        default=True, description="An owner or admin can be told that the number is disconnected."
+    )
 
 
 class AddressCheckResponse(ResponseBody):

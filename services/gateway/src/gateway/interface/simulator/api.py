@@ -72,7 +72,7 @@ async def list_catalogue(
         {
             "sku": each.sku,
             "name": f"{product.name} {each.name}".strip(),
-            "price": each.offer().price,
+            "price": each.current_whole_price,
         }
         for product in found.products
         for each in product.variants

@@ -11,14 +11,15 @@ from starlette.responses import RedirectResponse, Response
 
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.domain.services.customer_texts.storefront import basket_message, storefront_path
+from commerce_agent.domain.services.orders.terms import minimum_unit
 from commerce_agent.domain.value_objects.catalogue.axes import image_of
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.application.services.storefront.basket import (
     Basket,
+    BasketLine,
     Pick,
     basket_lines,
     option_code,
-    options_of,
     read_cookie,
     write_cookie,
 )
@@ -34,6 +35,7 @@ from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _, use_language
 from gateway.interface.pages import page
+from gateway.interface.storefront.fields import read_options, read_steps, ticked_codes
 from gateway.interface.storefront.picker import Picker
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
@@ -95,7 +97,7 @@ async def add_to_basket(
     request: Request,
     shop: Shop,
     catalogue: Catalogue,
-    quantity: Annotated[int, Form(ge=1)] = 1,
+    quantity: Annotated[str, Form()] = "1",
 ) -> Response:
     product = await _product(catalogue, shop, product_id)
     if product is None:
@@ -103,21 +105,22 @@ async def add_to_basket(
     form = await request.form()
     picker = Picker.of(product)
     values = tuple(str(form.get(f"axis{number}", "")) for number in range(len(picker.axes)))
-    codes = {
-        str(code) for name, code in form.multi_items() if name.startswith("option") and code != ""
-    }
-    error_page = partial(_product_page, request, shop, product, chosen=values, codes=codes)
+    error_page = partial(
+        _product_page, request, shop, product, chosen=values, codes=ticked_codes(form), typed=form
+    )
     variant = picker.variants.get(values)
     if variant is None or not variant.in_stock:
         return error_page(problem=_("This choice is not available. Please choose another."))
+
     basket = _basket(request)
-    maximum = shop.max_units(product)
-    pick = Pick(product.id, variant.id, tuple(sorted(codes)))
-    basket[pick] = basket.get(pick, 0) + quantity
-    if basket[pick] > maximum:
-        return error_page(problem=_("You can order at most %(most)s of one item.", most=maximum))
+    most = shop.tenant.selling.max_units_of(product)
     try:
-        options_of(product, codes)
+        pick = Pick(product.id, variant.id, read_options(form, product), variant.unit.is_divisible)
+        held = basket.get(pick, 0)
+        added = read_steps(quantity, variant.unit, most=most, held=held)
+        if not added:
+            return error_page(problem=_("Enter a quantity above 0."))
+        basket[pick] = held + added
         return _save(_to_basket(shop), request, shop, basket)
     except Invalid as error:
         return error_page(problem=error_message(error))
@@ -125,29 +128,7 @@ async def add_to_basket(
 
 @router.get("/basket")
 async def basket_page(request: Request, shop: Shop, catalogue: Catalogue) -> Response:
-    basket = _basket(request)
-    tenant = shop.tenant
-    products = await catalogue.products(shop, (pick.product_id for pick in basket))
-    lines = basket_lines(basket, products)
-    available = [line for line in lines if line.variant.in_stock]
-    message = basket_message(
-        (line.item for line in available),
-        shop=tenant.name,
-        url=_origin(request) + storefront_path(tenant.slug),
-        language=tenant.language.value,
-    )
-    response = _page(
-        request,
-        shop,
-        "basket",
-        lines=lines,
-        has_lost_lines=len(lines) < len(basket),
-        total=sum((line.total for line in available), Money(0, tenant.currency)),
-        can_order=bool(available) and not any(line.is_below_minimum for line in lines),
-        order_url=_chat_url(shop, message),
-    )
-    response.headers["cache-control"] = "private, no-store"
-    return _save(response, request, shop, {line.pick: line.quantity for line in lines})
+    return _basket_page(request, shop, await _lines(request, shop, catalogue))
 
 
 @router.post("/basket")
@@ -156,13 +137,24 @@ async def change_basket(
     shop: Shop,
     catalogue: Catalogue,
     line: Annotated[str, Form()] = "",
-    quantity: Annotated[int, Form(ge=0)] = 0,
+    quantity: Annotated[str, Form()] = "0",
 ) -> Response:
     """Set the quantity of one line, or without ``line``, empty the basket."""
-    held = _basket(request) if line else {}
-    changed = await catalogue.products(shop, (pick.product_id for pick in held if pick.key == line))
-    quantity = min(quantity, max(map(shop.max_units, changed), default=0))
-    basket = {pick: quantity if pick.key == line else units for pick, units in held.items()}
+    if not line:
+        return _save(_to_basket(shop), request, shop, {})
+
+    lines = await _lines(request, shop, catalogue)
+    changed = next((held for held in lines if held.pick.key == line), None)
+    if changed is None:
+        return _to_basket(shop)
+
+    basket = _basket(request)
+    most = shop.tenant.selling.max_units_of(changed.product)
+    try:
+        basket[changed.pick] = read_steps(quantity, changed.variant.unit, most=most)
+    except Invalid as error:
+        problem = error_message(error)
+        return _basket_page(request, shop, lines, key=line, quantity=quantity, problem=problem)
     return _save(_to_basket(shop), request, shop, basket)
 
 
@@ -189,10 +181,45 @@ def _gone_page(request: Request, shop: Storefront) -> Response:
 def _product_page(
     request: Request, shop: Storefront, product: ProductRow, **rejected_form: Any
 ) -> Response:
-    form = {"problem": "", "chosen": (), "codes": ()} | rejected_form
+    form = {"problem": "", "chosen": (), "codes": (), "typed": {}} | rejected_form
     response = _page(request, shop, "product", product=product, picker=Picker.of(product), **form)
     response.status_code = 422 if rejected_form else 200
     return response
+
+
+async def _lines(
+    request: Request, shop: Storefront, catalogue: StorefrontCatalogue
+) -> list[BasketLine]:
+    basket = _basket(request)
+    products = await catalogue.products(shop, (pick.product_id for pick in basket))
+    return basket_lines(basket, products)
+
+
+def _basket_page(
+    request: Request, shop: Storefront, lines: list[BasketLine], **rejected: str
+) -> Response:
+    tenant = shop.tenant
+    available = [line for line in lines if line.variant.in_stock]
+    message = basket_message(
+        (line.item(tenant.language) for line in available),
+        shop=tenant.name,
+        url=_origin(request) + storefront_path(tenant.slug),
+        language=tenant.language.value,
+    )
+    response = _page(
+        request,
+        shop,
+        "basket",
+        lines=lines,
+        has_lost_lines=len(lines) < len(_basket(request)),
+        total=sum((line.priced.amount for line in available), Money(0, tenant.currency)),
+        can_order=bool(available) and not any(line.is_below_minimum for line in lines),
+        order_url=_chat_url(shop, message),
+        rejected=rejected,
+    )
+    response.status_code = 422 if rejected else 200
+    response.headers["cache-control"] = "private, no-store"
+    return _save(response, request, shop, {line.pick: line.priced.quantity for line in lines})
 
 
 def _page(request: Request, shop: Storefront, name: str, **values: Any) -> Response:
@@ -209,7 +236,8 @@ def _page(request: Request, shop: Storefront, name: str, **values: Any) -> Respo
         photo=lambda path, size="small": f"{home}/images/{size}/{quote(path)}",
         without_address=lambda text: text.replace(address, city) if address and city else text,
         image_of=image_of,
-        max_units=shop.max_units,
+        max_units=shop.tenant.selling.max_units_of,
+        minimum_unit=minimum_unit,
         option_code=option_code,
         **values,
     )

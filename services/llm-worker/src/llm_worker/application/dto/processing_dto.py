@@ -1,11 +1,12 @@
 """Requests, results and usage records of job processing."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from operator import attrgetter
 from typing import Any
 
+from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 from shared.kernel.record import record
 
@@ -68,6 +69,10 @@ class ProcessingRequest:
     retry_count: int = 0
     deadline: timedelta
     """Time remaining for the whole request."""
+    agent_config_name: str | None = None
+    """``None`` uses the agents named like ``config_name``."""
+    fallback_on: Callable[[DomainError], bool] | None = None
+    """Selects the model errors after which the fallback agent answers."""
 
 
 @record

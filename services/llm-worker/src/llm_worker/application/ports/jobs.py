@@ -26,6 +26,8 @@ class RunningJob:
     context: Mapping[str, Any] = field(repr=False)
     variables: Mapping[str, Any] = field(repr=False)
     needs_moderation: bool
+    agent_config_name: str | None = None
+    fallback_on_error: bool = False
     stream: bool
     priority: int
     retry_count: int
@@ -33,6 +35,8 @@ class RunningJob:
     has_callback: bool = False
     left: timedelta
     """Time until the job's deadline, measured when the run started."""
+    reserve: timedelta = timedelta(0)
+    """The `TryAgain.reserve` that the previous run left."""
 
 
 class Run(NamedTuple):
@@ -82,6 +86,7 @@ class JobStore(Protocol):
         delay: timedelta,
         counted: bool,
         error: str,
+        reserve: timedelta = timedelta(0),
     ) -> None:
         """Schedule the next attempt. The job is RETRYING until then."""
         ...

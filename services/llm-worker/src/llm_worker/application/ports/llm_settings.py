@@ -18,12 +18,14 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LLMSettingNames:
-    """The model and template names that a tenant's jobs may use."""
+    """The model, template and agent names that a tenant's jobs may use."""
 
     models: frozenset[str]
     """Includes inactive models, which are replaced by a fallback or the cheapest active model."""
     templates: frozenset[str]
     """Published templates only."""
+    agents: frozenset[str] = frozenset()
+    """Published agent configurations only."""
 
 
 class DoubtTests(Protocol):
@@ -62,6 +64,9 @@ class TenantLLMSettings:
         return (config_name in self.models or config_name in self.unusable) and (
             template_name is None or template_name in self.templates
         )
+
+    def has_agents(self, name: str) -> bool:
+        return any(agent.name == name for agent in self.agents)
 
     def chain(self, name: str, *, prompt_tokens: int) -> tuple[LLMConfig, ...]:
         """Return the models to try, in order. See `select_models`.

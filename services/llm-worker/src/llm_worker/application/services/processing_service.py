@@ -1,6 +1,6 @@
 """Job processing: select the models, render the prompts and run the agents."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import field
 from datetime import timedelta
 from typing import Any, Protocol
@@ -13,7 +13,9 @@ from llm_worker.application.ports.llm_settings import (
 )
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.repositories.agent_config_repository import AgentConfigNotFound
 from llm_worker.domain.services.llm_selector import estimated_tokens
+from shared.kernel.errors import DomainError
 from shared.kernel.record import record
 
 MAX_HISTORY_MESSAGES = 50
@@ -28,6 +30,8 @@ class Agent:
     models: Sequence[LLMConfig]
     max_retries: int | None = None
     """Retries within one call; ``None`` uses LLM_MAX_RETRIES."""
+    answers_after: Callable[[DomainError], bool] | None = None
+    """For the fallback agent: selects the other agents' model errors after which it answers."""
 
 
 class TextStream(Protocol):
@@ -122,8 +126,8 @@ class ProcessingService:
     ) -> ProcessingResult:
         """Run moderation, the router and the selected agent, each with its own template."""
         record = RunRecord() if record is None else record
-        settings = await settings_with_model(self._settings, request.tenant_id, request.config_name)
-        configs = settings.agents_for(request.config_name)
+        settings = await self._settings_with_agents(request)
+        configs = settings.agents_for(request.agent_config_name or request.config_name)
         agents = {
             kind: _agent(settings, agent, request, context) for kind, agent in configs.items()
         }
@@ -145,6 +149,18 @@ class ProcessingService:
             record.template_version = template.version
         return ProcessingResult(text=text, tokens=tokens, agent_type=agent_type.value)
 
+    async def _settings_with_agents(self, request: ProcessingRequest) -> TenantLLMSettings:
+        """Return the tenant's settings, reloading them if the requested agents are missing."""
+        settings = await settings_with_model(self._settings, request.tenant_id, request.config_name)
+        name = request.agent_config_name
+        if name is None or settings.has_agents(name):
+            return settings
+
+        settings = await self._settings.of(request.tenant_id, fresh=True)
+        if not settings.has_agents(name):
+            raise AgentConfigNotFound(f"There is no agent configuration named {name}")
+        return settings
+
 
 def _agent(
     settings: TenantLLMSettings,
@@ -161,6 +177,7 @@ def _agent(
         system_prompt=system_prompt,
         models=[agent.apply_to(model) for model in models],
         max_retries=agent.max_retries,
+        answers_after=request.fallback_on if agent.type is AgentType.FALLBACK else None,
     )
 
 

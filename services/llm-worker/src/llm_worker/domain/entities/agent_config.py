@@ -41,7 +41,7 @@ class AgentConfig:
     """
 
     name: str
-    """The model configuration whose jobs use this agent, or ``default``."""
+    """What jobs select it by: their ``agent_config_name``, their model's name, or ``default``."""
     type: AgentType
     template_name: str
     tenant_id: TenantId | None = None

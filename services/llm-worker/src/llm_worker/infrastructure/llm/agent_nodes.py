@@ -1,7 +1,7 @@
 """The LangGraph nodes of the multi-agent pipeline.
 
 Nodes read and update the graph state; per-run objects come in the runtime context.
-`ModelUnavailable` is not handled here: it propagates to the job handler, which retries later.
+`ModelUnavailable` is not handled here: it ends the graph, and normally the job is retried later.
 """
 
 import json
@@ -47,6 +47,8 @@ class PipelineRun:
     agents: Mapping[AgentType, Agent]
     end: float
     """The job's deadline on the ``monotonic`` clock."""
+    fallback_seconds: float = 0
+    """How long before ``end`` the calls of all agents but the fallback agent time out."""
     record: RunRecord
     stream: TextStream | None = None
     monotonic: Monotonic = time.monotonic
@@ -64,13 +66,14 @@ class PipelineRun:
         stream: TextStream | None = None,
     ) -> ModelReply:
         """Call an agent's models, and record each attempt under the name ``speaker``."""
+        end = self.end if speaker == AgentType.FALLBACK else self.end - self.fallback_seconds
         return await self.caller.call_recorded(
             agent.models,
             messages,
             tools=form.tools if form is not None else (),
             must_call=form is not None,
             by_schema=by_schema,
-            deadline=timedelta(seconds=self.end - self.monotonic()),
+            deadline=timedelta(seconds=end - self.monotonic()),
             chat=False,
             max_retries=agent.max_retries,
             attempts=self.record.attempts,
@@ -212,16 +215,28 @@ async def followup_agent_node(state: AgentState, runtime: Runtime[PipelineRun]) 
 
 async def fallback_agent_node(state: AgentState, runtime: Runtime[PipelineRun]) -> dict[str, Any]:
     """Reply when moderation rejected the request or the main agent failed."""
-    moderation = state["moderation_result"]
+    answer = await fallback_answer(runtime.context, _prompt_of(state), state["moderation_result"])
+    return {"final_response": answer, "agent_type": "fallback"}
+
+
+async def fallback_answer(
+    run: PipelineRun, user_prompt: str, moderation: Mapping[str, Any] | None
+) -> str:
+    """Have the fallback agent say that the request cannot be answered.
+
+    An agent that answers after errors is usually at a second provider. Like a fallback model, it
+    never gets content that a provider has refused.
+    """
+    was_refused = any(attempt.outcome == ModelRefused.code for attempt in run.record.attempts)
+    if was_refused and run.agents[AgentType.FALLBACK].answers_after is not None:
+        raise ModelRefused
+
     if moderation is not None and moderation["verdict"] == "violation":
         why = f"it breaks the rules of use ({', '.join(moderation['categories']) or 'unspecified'})"
     else:
         why = "no usable answer to it was found"
-    text = (
-        f"The request cannot be answered because {why}.\n<request>\n{_prompt_of(state)}\n</request>"
-    )
-    answer = await runtime.context.answer(AgentType.FALLBACK, [HumanMessage(text)])
-    return {"final_response": answer, "agent_type": "fallback"}
+    text = f"The request cannot be answered because {why}.\n<request>\n{user_prompt}\n</request>"
+    return await run.answer(AgentType.FALLBACK, [HumanMessage(text)])
 
 
 def initial_state(

@@ -20,6 +20,7 @@ _RANDOM = random.Random()
 _RETRY_AFTER_JITTER = 0.5
 """Jitter added to Retry-After, as a fraction of it, so that callers do not retry together."""
 _MAX_ACCOUNTS = 1024
+_DEFAULT_FLOOR = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +51,7 @@ class BackoffConfig:
 
 
 class RetryBudget:
-    """A cap on retries to one provider: 10% of the last minute's first attempts, at least three.
+    """A cap on retries to a provider: 10% of the last minute's first attempts, or ``floor``.
 
     It keeps retries from multiplying the traffic during an outage.
     """
@@ -59,7 +60,7 @@ class RetryBudget:
         self,
         *,
         share: float = 0.1,
-        floor: int = 3,
+        floor: int = _DEFAULT_FLOOR,
         window_seconds: float = 60.0,
         monotonic: Monotonic = time.monotonic,
     ) -> None:
@@ -96,12 +97,12 @@ class RetryBudgets:
         self._monotonic = monotonic
         self._budgets: dict[str, RetryBudget] = {}
 
-    def of(self, account: str) -> RetryBudget:
+    def of(self, account: str, *, floor: int = _DEFAULT_FLOOR) -> RetryBudget:
         budget = self._budgets.get(account)
         if budget is None:
             if len(self._budgets) >= _MAX_ACCOUNTS:  # drops the entries of rotated keys
                 self._budgets.clear()
-            budget = self._budgets[account] = RetryBudget(monotonic=self._monotonic)
+            budget = self._budgets[account] = RetryBudget(floor=floor, monotonic=self._monotonic)
         return budget
 
 

@@ -178,7 +178,9 @@ class CircuitBreaker:
             if self._state is CircuitState.OPEN:
                 self._transition(CircuitState.HALF_OPEN)
             if self._probing:
-                raise CircuitOpenError(self.name, retry_after=_PROBE_RETRY_DELAY, cause=self._cause)
+                # A key error as the cause would fail jobs, although the key may work again.
+                cause = None if self._key_error else self._cause
+                raise CircuitOpenError(self.name, retry_after=_PROBE_RETRY_DELAY, cause=cause)
             self._probing = True
         return self._generation
 

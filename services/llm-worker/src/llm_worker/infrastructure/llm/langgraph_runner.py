@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from datetime import timedelta
 from typing import Any, Literal
 
@@ -13,10 +14,12 @@ from llm_worker.application.dto.processing_dto import RunRecord
 from llm_worker.application.services.processing_service import Agent, TextStream
 from llm_worker.domain.entities.agent_config import AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.services.job_retry import time_for_fallback
 from llm_worker.infrastructure.llm.agent_nodes import (
     Monotonic,
     PipelineRun,
     fallback_agent_node,
+    fallback_answer,
     followup_agent_node,
     initial_state,
     main_agent_node,
@@ -25,6 +28,7 @@ from llm_worker.infrastructure.llm.agent_nodes import (
 )
 from llm_worker.infrastructure.llm.agent_state import AgentState
 from llm_worker.infrastructure.llm.model_call import ModelCaller
+from shared.kernel.errors import DomainError
 
 _DEFAULT_DEADLINE = timedelta(minutes=10)
 """The deadline of a run if the caller sets none."""
@@ -92,15 +96,23 @@ class LangGraphRunner:
         Agents missing from ``agent_configs`` use ``config``. The moderation verdict is stored in
         ``record``.
 
-        Raises: as `run`, except that an invalid reply of the main agent goes to the fallback.
+        Raises: as `run`, except that an invalid reply of the main agent goes to the fallback,
+            as do the errors that its ``answers_after`` selects.
         """
         record = RunRecord() if record is None else record
         agents = {kind: Agent(system_prompt="", models=(config,)) for kind in AgentType}
         run = self._run({**agents, **agent_configs}, deadline, record, stream)
+        if run.agents[AgentType.FALLBACK].answers_after is not None:
+            run.fallback_seconds = time_for_fallback(deadline).total_seconds()
+
         state = initial_state(
             user_prompt, context or {}, needs_moderation=needs_moderation, retry_count=retry_count
         )
-        final_state = await self._graph.ainvoke(state, context=run)
+        try:
+            final_state = await self._graph.ainvoke(state, context=run)
+        except DomainError as error:
+            text = await _answer_after_error(run, user_prompt, error)
+            return text, record.tokens, AgentType.FALLBACK
         return final_state["final_response"], record.tokens, AgentType(final_state["agent_type"])
 
     def _run(
@@ -146,3 +158,13 @@ class LangGraphRunner:
     @staticmethod
     def _route_after_main(state: AgentState) -> Literal["fallback_agent", "__end__"]:
         return "fallback_agent" if state["error"] is not None else "__end__"
+
+
+async def _answer_after_error(run: PipelineRun, user_prompt: str, error: DomainError) -> str:
+    """Return the fallback agent's answer. Raise ``error`` if it may not answer, or fails too."""
+    answers_after = run.agents[AgentType.FALLBACK].answers_after
+    was_asked = any(attempt.agent == AgentType.FALLBACK for attempt in run.record.attempts)
+    if answers_after is not None and not was_asked and answers_after(error):
+        with suppress(DomainError):  # the job's attempts keep this second error
+            return await fallback_answer(run, user_prompt, run.record.moderation)
+    raise error

@@ -128,7 +128,7 @@ class ModelCaller:
         dice: random.Random | None = None,
         monotonic: Monotonic = time.monotonic,
     ) -> None:
-        self._factory = factory
+        self.factory = factory
         self._registry = registry
         self.limiter = limiter or ConcurrencyLimiter(settings.llm_provider_concurrency)
         self._settings = settings
@@ -225,7 +225,8 @@ class ModelCaller:
 
     def _circuit(self, config: LLMConfig, account: str) -> tuple[CircuitBreaker, RetryBudget]:
         breaker = self._registry.get_or_create(f"{config.provider}:{config.model}:{account}")
-        return breaker, self._budgets.of(f"{config.provider}:{account}")
+        floor = self._settings.llm_retry_budget_floor
+        return breaker, self._budgets.of(f"{config.provider}:{account}", floor=floor)
 
 
 class _Run:
@@ -264,10 +265,10 @@ class _Run:
         """Call one configuration, ending its retries in time for a call to ``following``."""
         caller = self._caller
         self._tokens_in = self._tokens_out = self._cost = 0
-        await caller._factory.load(config.provider)
+        await caller.factory.load(config.provider)
         await load_price_list(config)
         try:
-            model, account = caller._factory.ready(config)
+            model, account = caller.factory.ready(config)
         except DomainError:
             raise
         except ValueError as exc:  # the integration rejects a setting: a fallback may still answer

@@ -46,6 +46,8 @@ _AT_LIMIT_DELAY = timedelta(seconds=1)
 _DELAY_PER_JOB_AHEAD = timedelta(seconds=0.1)
 """Extra delay per job queued ahead, so that a large backlog does not starve other tenants."""
 _MAX_JOBS_AHEAD = 600
+_RESERVE = "reserve_seconds"
+"""The key of `RunningJob.reserve` in the payload of the job's task."""
 
 _SET_PROCESSING = """
     UPDATE jobs SET status = 'PROCESSING', run = run + 1, error = NULL, next_retry_at = NULL,
@@ -54,6 +56,7 @@ _SET_PROCESSING = """
 _IS_STARTABLE = "status = 'QUEUED' AND deadline_at > platform_now()"
 _RETURNING_JOB = """
     RETURNING id, run, prompt, config_name, template_name, pipeline, context, variables,
+              agent_config_name, fallback_on_error,
               needs_moderation, stream, priority, retry_count, max_retries,
               callback_url IS NOT NULL AS has_callback, deadline_at - platform_now() AS remaining
 """
@@ -306,7 +309,7 @@ class SqlJobStore:
             "leases": [each.claim.lease_id for each in requests],
         }
         rows = await _START_WITHOUT_LIMITS.commit(self._database, tenant_id, held)
-        taken = {row["place"]: _running(tenant_id, row) for row in rows}
+        taken = {row["place"]: _running(requests[row["place"] - 1].claim, row) for row in rows}
         return [taken.get(position) for position, _ in enumerate(requests, start=1)]
 
     async def _start_with_checks(
@@ -338,7 +341,7 @@ class SqlJobStore:
             raise Postpone(wait)
         [taken] = await _START.fetch(tx.connection, params)
         await tx.commit()
-        return _running(claim.tenant_id, taken)
+        return _running(claim, taken)
 
     async def complete(
         self, claim: Claim, job: RunningJob, record: RunRecord, *, text: str, agent_type: str
@@ -401,6 +404,7 @@ class SqlJobStore:
         delay: timedelta,
         counted: bool,
         error: str,
+        reserve: timedelta = timedelta(0),
     ) -> None:
         async with Transaction(self._database, job.tenant_id) as tx:
             changes = {
@@ -417,7 +421,7 @@ class SqlJobStore:
             # re-enqueueing raises the task's generation, so finishing the claim keeps the row
             await DelayedTaskPublisher(tx).schedule_retry(
                 job.id,
-                {},
+                {_RESERVE: reserve.total_seconds()} if reserve else {},
                 delay.total_seconds(),
                 priority=job.priority,
                 round_up=False,
@@ -499,10 +503,10 @@ def _limit_delay(row: Row[Any]) -> timedelta | None:
     return None
 
 
-def _running(tenant_id: TenantId, row: Record) -> RunningJob:
+def _running(claim: Claim, row: Record) -> RunningJob:
     return RunningJob(
         id=row["id"],
-        tenant_id=tenant_id,
+        tenant_id=claim.tenant_id,
         run=row["run"],
         prompt=row["prompt"],
         config_name=row["config_name"],
@@ -511,12 +515,15 @@ def _running(tenant_id: TenantId, row: Record) -> RunningJob:
         context=row["context"],
         variables=row["variables"],
         needs_moderation=row["needs_moderation"],
+        agent_config_name=row["agent_config_name"],
+        fallback_on_error=row["fallback_on_error"],
         stream=row["stream"],
         priority=row["priority"],
         retry_count=row["retry_count"],
         max_retries=row["max_retries"],
         has_callback=row["has_callback"],
         left=row["remaining"],
+        reserve=timedelta(seconds=claim.payload.get(_RESERVE, 0)),
     )
 
 

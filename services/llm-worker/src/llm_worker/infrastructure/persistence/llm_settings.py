@@ -29,7 +29,9 @@ _NAMES = text(
     SELECT ARRAY(SELECT name FROM llm_configs
                  WHERE tenant_id = :tenant OR tenant_id IS NULL) AS models,
            ARRAY(SELECT name FROM prompt_templates
-                 WHERE active AND (tenant_id = :tenant OR tenant_id IS NULL)) AS templates
+                 WHERE active AND (tenant_id = :tenant OR tenant_id IS NULL)) AS templates,
+           ARRAY(SELECT name FROM agent_configs
+                 WHERE active AND (tenant_id = :tenant OR tenant_id IS NULL)) AS agents
     """
 )
 
@@ -126,7 +128,11 @@ class SqlLLMSettingsSource:
 
 
 async def load_setting_names(database: Database, tenant_id: TenantId) -> LLMSettingNames:
-    """Return only the model and template names, which needs no key decryption."""
+    """Return only the model, template and agent names, which needs no key decryption."""
     async with Transaction(database, tenant_id) as tx:
         found = (await tx.connection.execute(_NAMES, {"tenant": tenant_id})).one()
-    return LLMSettingNames(models=frozenset(found.models), templates=frozenset(found.templates))
+    return LLMSettingNames(
+        models=frozenset(found.models),
+        templates=frozenset(found.templates),
+        agents=frozenset(found.agents),
+    )

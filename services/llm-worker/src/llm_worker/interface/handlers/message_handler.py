@@ -13,7 +13,7 @@ from uuid import UUID
 from llm_worker.application.dto.processing_dto import ProcessingRequest, ProcessingResult, RunRecord
 from llm_worker.application.ports.jobs import JobNotifier, JobStore, Run, RunningJob
 from llm_worker.application.services.processing_service import ProcessingService, TextStream
-from llm_worker.domain.services.job_retry import GiveUp, decide_retry
+from llm_worker.domain.services.job_retry import FALLBACK_TIME, GiveUp, TryAgain, decide_retry
 from shared.kernel.errors import DomainError, Invalid
 from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.port import Claim, ClaimLost
@@ -134,7 +134,7 @@ class MessageHandler:
         await self.news.status(job.tenant_id, job.id, "PROCESSING", job.run)
         try:
             async with self.streams(job) as stream:
-                result = await self.running.run(job, self._process(job, record, stream))
+                result = await self.running.run(job, self._process(job, record, stream, deadline))
         except _DATABASE_ERRORS:
             raise
         except DomainError as error:
@@ -158,8 +158,9 @@ class MessageHandler:
             return await self._stopped(claim, job, record), None
 
     async def _process(
-        self, job: RunningJob, record: RunRecord, stream: TextStream | None
+        self, job: RunningJob, record: RunRecord, stream: TextStream | None, deadline: float
     ) -> ProcessingResult:
+        is_final = partial(self._is_final, job, record, deadline)
         request = ProcessingRequest(
             tenant_id=job.tenant_id,
             prompt=job.prompt,
@@ -168,6 +169,8 @@ class MessageHandler:
             variables=job.variables,
             retry_count=job.retry_count,
             deadline=min(job.left, RUN_LIMIT),
+            agent_config_name=job.agent_config_name,
+            fallback_on=is_final if job.fallback_on_error else None,
         )
         if not job.is_multi:
             return await self.processing.process(request, record=record, stream=stream)
@@ -175,17 +178,36 @@ class MessageHandler:
             request, job.context, job.needs_moderation, record=record, stream=stream
         )
 
-    def _failure(
-        self, claim: Claim, job: RunningJob, record: RunRecord, error: DomainError, left: timedelta
-    ) -> tuple[End, str]:
-        decision = decide_retry(
+    def _is_final(
+        self, job: RunningJob, record: RunRecord, deadline: float, error: DomainError
+    ) -> bool:
+        """Return whether no retry is left that would also leave time for the fallback agent."""
+        left = timedelta(seconds=deadline - asyncio.get_running_loop().time())
+        return isinstance(self._decide(job, record, error, left - FALLBACK_TIME), GiveUp)
+
+    def _decide(
+        self, job: RunningJob, record: RunRecord, error: DomainError, left: timedelta
+    ) -> TryAgain | GiveUp:
+        return decide_retry(
             error,
             called=bool(record.attempts),
             retry_count=job.retry_count,
             max_retries=job.max_retries,
             left=left,
             rng=self.rng,
+            run=job.run,
+            reserve=job.reserve,
         )
+
+    def _failure(
+        self, claim: Claim, job: RunningJob, record: RunRecord, error: DomainError, left: timedelta
+    ) -> tuple[End, str]:
+        decision = self._decide(job, record, error, left)
+        if job.fallback_on_error:
+            sooner = self._decide(job, record, error, left - FALLBACK_TIME)
+            if isinstance(sooner, TryAgain):
+                decision = sooner
+
         if isinstance(decision, GiveUp):
             failed = partial(
                 self.desk.fail, claim, job, record, code=decision.code, error=decision.error
@@ -199,6 +221,7 @@ class MessageHandler:
             delay=decision.delay,
             counted=decision.counted,
             error=error.detail,
+            reserve=decision.reserve,
         )
         return planned, "RETRYING"
 

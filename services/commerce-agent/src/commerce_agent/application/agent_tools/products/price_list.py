@@ -8,14 +8,17 @@ from typing import Any, Final
 
 from commerce_agent.application.agent_tools.catalogue import product_fact, with_customer_prices
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
+from commerce_agent.application.agent_tools.prices import offered_price
+from commerce_agent.application.agent_tools.products.quantities import pack_content
 from commerce_agent.application.agent_tools.products.variants import axes_of, short_names
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.services.customer_texts import products as texts
+from commerce_agent.domain.services.orders.terms import minimum_unit
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT
 from commerce_agent.domain.value_objects.replies import Block, TurnFacts
-from shared.kernel.money import Money
 
 MAX_LISTED: Final = 50
 _MAX_LENGTH: Final = 3500
@@ -59,7 +62,7 @@ class PriceListTool:
 
 def _fitting_list(context: AgentContext, rows: Sequence[ProductRow], total: int) -> tuple[int, str]:
     """Return how many of the first products fit in one message, and their list."""
-    listed = [_listed(row) for row in rows]
+    listed = [_listed(row, context.language) for row in rows]
     while True:
         text = texts.price_list_text(
             listed, context.language, left_out=total - len(listed), url=context.storefront_url
@@ -69,16 +72,30 @@ def _fitting_list(context: AgentContext, rows: Sequence[ProductRow], total: int)
         listed.pop()
 
 
-def _listed(row: ProductRow) -> texts.ListedProduct:
+def shown_variant(variant: VariantRow, language: str) -> texts.ShownVariant:
+    """Describe a variant for a text that a customer reads."""
+    return texts.ShownVariant(
+        name=variant.name,
+        price=variant.current_price,
+        in_stock=variant.in_stock,
+        unit=variant.unit,
+        content=pack_content(variant, language),
+        sold_out_today=variant.sold_out_today,
+    )
+
+
+def _listed(row: ProductRow, language: str) -> texts.ListedProduct:
     _, coords = axes_of(row)
-    by_price: dict[Money, list[VariantRow]] = defaultdict(list)
-    for variant in sorted(row.variants, key=lambda each: each.current_price.amount):
-        by_price[variant.current_price].append(variant)
+    by_price: dict[str, list[VariantRow]] = defaultdict(list)
+    for variant in sorted(row.variants, key=offered_price):
+        price = texts.price_text(shown_variant(variant, language), language)
+        by_price[price].append(variant)
 
     sold_out = [variant for variant in row.variants if not variant.in_stock]
     columns = zip(*coords.values(), strict=True)
     has_choice = len(row.variants) > 1
     steps = {variant.lower_prices for variant in row.variants}
+    units = {variant.unit for variant in row.variants}
     return texts.ListedProduct(
         name=row.name if has_choice else f"{row.name} {row.variants[0].name}".strip(),
         category=row.category,
@@ -87,7 +104,10 @@ def _listed(row: ProductRow) -> texts.ListedProduct:
         sold_out=short_names(sold_out, coords),
         in_stock=len(sold_out) < len(row.variants),
         min_quantity=row.min_quantity,
-        quantity_prices=steps.pop() if len(steps) == 1 else (),
+        minimum_unit=minimum_unit(row),
+        quantity_prices=steps.pop() if len(steps) == len(units) == 1 else (),
+        unit=row.variants[0].unit if len(units) == 1 else NO_UNIT,
+        sold_out_today=all(variant.sold_out_today for variant in sold_out),
     )
 
 

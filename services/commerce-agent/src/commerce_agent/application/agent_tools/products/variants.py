@@ -6,17 +6,21 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from commerce_agent.application.agent_tools.context import AgentContext
-from commerce_agent.application.agent_tools.prices import MAX_PRICES, price_data
+from commerce_agent.application.agent_tools.prices import MAX_PRICES, offered_price, price_data
+from commerce_agent.application.agent_tools.products.quantities import pack_content
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.domain.services.search.query_terms import segments_of
-from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.ids import VariantId
 
 MAX_ROWS: Final = 8
 
 _MAX_CODES: Final = 60
-_NO_COUNT: Final = {"id": "selalu ada", "en": "plenty"}
-"""The stock of what is made to order, in words that a reply can quote."""
+_NO_COUNT: Final = {
+    StockMode.MADE_TO_ORDER: {"id": "selalu ada", "en": "plenty"},
+    StockMode.NOT_COUNTED: {"id": "tersedia", "en": "some"},
+}
+"""The stock of goods without a count, in words that a reply can quote."""
 
 Coords = Mapping[VariantId, tuple[str, ...]]
 """Each variant's value on every axis."""
@@ -75,6 +79,8 @@ def variants_data(
         data["axes"] = {name: list(dict.fromkeys(values)) for name, values in columns}
     data |= _prices(context, row.variants, coords)
     data["sold_out"] = short_names([each for each in row.variants if not each.in_stock], coords)
+    if for_today := [variant for variant in row.variants if variant.sold_out_today]:
+        data["sold_out_today"] = short_names(for_today, coords)
     data["variants"] = [_row(context, codes[each.id], each) for each in listed]
     if with_codes:
         groups = defaultdict(list)
@@ -87,10 +93,17 @@ def variants_data(
 
 def stock_data(context: AgentContext, *variants: VariantRow) -> dict[str, Any]:
     """Describe the stock level, with an explicit flag if it is sold out."""
-    if not all(each.track_stock for each in variants):
-        return {"stock": _NO_COUNT.get(context.language, _NO_COUNT["en"])}
-    stock = sum(max(each.stock, 0) for each in variants)
-    return {"stock": stock} if stock else {"stock": stock, "available": False}
+    if not any(variant.in_stock for variant in variants):
+        is_for_today = all(variant.sold_out_today for variant in variants)
+        return {"stock": 0, "available": False} | ({"sold_out_today": True} if is_for_today else {})
+    if unlimited := [variant for variant in variants if variant.sellable is None]:
+        words = _NO_COUNT[unlimited[0].stock_mode]
+        return {"stock": words.get(context.language, words["en"])}
+    if len({(variant.unit, variant.pack) for variant in variants}) > 1:
+        return {}  # cartons and pieces have no sum
+
+    steps = sum(max(variant.sellable or 0, 0) for variant in variants)
+    return {"stock": variants[0].unit.to_number(steps)}
 
 
 def _row(context: AgentContext, code: str, variant: VariantRow) -> dict[str, Any]:
@@ -126,12 +139,13 @@ def _prices(
     """State the one price, or the range and, if there are few prices, whose each is."""
     groups = defaultdict(list)
     for each in variants:
-        groups[each.offer(), each.lower_prices].append(each)
+        content = pack_content(each, context.language)
+        groups[each.offer(), each.lower_prices, each.unit, content].append(each)
     usual, *others = sorted(groups.values(), key=len, reverse=True)
     if not others:
         return price_data(context, usual[0])
-    prices = sorted({each.offer().price for each in variants}, key=lambda price: price.amount)
-    ends = dict.fromkeys(format_money(prices[end], context.language) for end in (0, -1))
+    extremes = (min(variants, key=offered_price), max(variants, key=offered_price))
+    ends = dict.fromkeys(v.unit.format_price(v.current_price, context.language) for v in extremes)
     data: dict[str, Any] = {"price": " - ".join(ends)}
     if len(groups) <= MAX_PRICES:
         data["prices"] = [

@@ -1,19 +1,23 @@
 """Port for uploaded files that are previewed and imported in the background."""
 
-from dataclasses import dataclass, field
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from enum import StrEnum
 from typing import Any, Final, Protocol
 from uuid import UUID
 
 from commerce_agent.application.services.imports.options import ImportOptions, ListKind
+from commerce_agent.application.services.imports.reading.rows import Reading, ReadList, Stage
 from commerce_agent.application.services.imports.runner import ImportReport
-from shared.kernel.errors import NotFound
+from shared.kernel.errors import Detail, DomainError, NotFound
 from shared.kernel.ids import TenantId
 
 LIFETIME: Final = timedelta(days=1)
 MAX_SILENCE: Final = timedelta(seconds=30)
 """A run that saved no progress for this long has lost its process."""
+MAX_READING_SILENCE: Final = timedelta(minutes=30)
+"""The same for a run that waits for the worker and the model."""
 
 
 class ImportNotFound(NotFound):
@@ -59,10 +63,31 @@ class ImportRun:
     failure: ImportFailure | None = None
     attempt: int = 1
     """Counts the passes. Only the latest may save its progress."""
+    reading: Reading | None = None
+
+    @property
+    def needs_reading(self) -> bool:
+        return self.reading is not None and self.reading.stage is not Stage.FINISHED
+
+    @property
+    def is_being_read(self) -> bool:
+        return self.needs_reading and self.state is ImportState.CHECKING
+
+    @property
+    def read_list(self) -> ReadList | None:
+        """The rows that are imported in place of the file, once all of it has been read."""
+        return self.reading.found if self.reading and not self.needs_reading else None
+
+    def failed(self, error: DomainError) -> "ImportRun":
+        parts = Detail.of(error.detail).parts()
+        failure = ImportFailure(error.code, data=dict(error.data), **parts)
+        return replace(self, state=ImportState.FAILED, failure=failure)
 
 
 class ImportStore(Protocol):
-    async def add(self, run: ImportRun, file: bytes) -> None: ...
+    """`add` and `begin` also enqueue the worker's task for a run that is being read."""
+
+    async def add(self, run: ImportRun, file: bytes, pictures: Sequence[bytes] = ()) -> None: ...
 
     async def get(self, tenant_id: TenantId, run_id: UUID) -> ImportRun:
         """Get a run; one that lost its process has failed. Raises `ImportNotFound`."""
@@ -73,5 +98,17 @@ class ImportStore(Protocol):
         ...
 
     async def save(self, run: ImportRun) -> None:
-        """Store progress or a result. The file is deleted once the import is done."""
+        """Store progress or a result. The upload is deleted once the import is done."""
+        ...
+
+    async def file(self, run: ImportRun) -> bytes:
+        """Return the uploaded file; empty if there are only pictures, or it was deleted."""
+        ...
+
+    async def picture(self, run: ImportRun, position: int) -> bytes:
+        """Return a picture, counted from 0. Raises `ImportNotFound`."""
+        ...
+
+    async def replace_upload(self, run: ImportRun, file: bytes, pictures: Sequence[bytes]) -> None:
+        """Store the run with the text and the pictures that were taken from its PDF."""
         ...

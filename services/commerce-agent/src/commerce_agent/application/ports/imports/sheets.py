@@ -33,6 +33,13 @@ class SheetRow:
     """The cells by lower-case column name. Empty cells are omitted."""
     faults: Sequence[RowError] = ()
     """The errors that the import pipeline found in the row."""
+    part: int = 0
+    """Counts the rows that were made from one row of the file, which has a price for each unit."""
+
+    @property
+    def key(self) -> int:
+        """Identifies the row in its file. It is the row number, except in later parts."""
+        return self.number + (self.part << 32)
 
 
 class Sheet(Protocol):

@@ -21,6 +21,7 @@ class AccountKeys:
     secret_key: str = field(repr=False)
     webhook_secret: str | None = field(default=None, repr=False)
     uses_invoices: bool = True
+    has_invoice_fallback: bool = True
 
 
 def webhook_path(

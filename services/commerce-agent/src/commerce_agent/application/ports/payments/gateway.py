@@ -142,6 +142,10 @@ class Transaction:
     """The token that `PageCancellation.cancel_page` needs."""
     code: PaymentCode | None = None
     """The code that `PaymentPage.method` asked for. Only the sandbox gives a ``url`` too."""
+    closes_at: datetime | None = None
+    """When the provider ends the page, if that may be before `PaymentPage.closes_at`."""
+    is_invoice_fallback: bool = False
+    """True for a Xendit invoice in place of a session. Its owner must be told of the fee."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

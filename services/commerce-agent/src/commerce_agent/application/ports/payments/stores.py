@@ -97,6 +97,10 @@ class PaymentProofStore(Protocol):
         """Return the placed orders that a customer's proof may be for: unpaid, then the newest."""
         ...
 
+    async def is_downloading(self, customer_id: CustomerId) -> bool:
+        """Check whether a picture or document of the customer still waits for its download."""
+        ...
+
     async def has_unfiled(self, customer_id: CustomerId, *, since: datetime) -> bool:
         """Check whether the customer has sent a picture or document that is filed as no proof."""
         ...

@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 from typing import Final
 
+from commerce_agent.domain.value_objects.catalogue.stock import StockMode
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.money import Money
 
@@ -11,7 +13,7 @@ MAX_LISTED_VARIANTS: Final = 60
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ListedVariant:
-    """A variant that is on sale, at the price that everybody pays for one."""
+    """A variant that is on sale, at the price that everybody pays for one step."""
 
     product_id: ProductId
     variant_id: VariantId
@@ -19,6 +21,10 @@ class ListedVariant:
     name: str
     price: Money
     stock: int | None
-    """``None`` if it is not counted."""
+    """The steps that can be sold; ``None`` for no limit."""
     has_terms: bool = False
     """It has options, quantity prices, a minimum, a lead time or a deposit of its own."""
+    unit: Unit = NO_UNIT
+    stock_mode: StockMode = StockMode.COUNTED
+    pack_count: int = 0
+    pack_unit: Unit = NO_UNIT

@@ -1,11 +1,17 @@
 """A shop's AI tests: adding and changing them, and starting runs."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from uuid import UUID
 
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.services.ai_tests.chats import exchanges, read_ending, read_visit
+from commerce_agent.application.services.ai_tests.chats import (
+    exchanges,
+    read_ending,
+    read_units,
+    read_visit,
+)
 from commerce_agent.application.services.ai_tests.starters import starter_tests
 from commerce_agent.application.services.conversations.assisted_chats import require_model_may_read
 from commerce_agent.application.tasks import ai_tests_task
@@ -19,6 +25,7 @@ from commerce_agent.domain.entities.ai_test import (
     Ending,
     IncompleteAiTest,
 )
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from shared.kernel.ids import ConversationId, TenantId
 
 
@@ -50,6 +57,10 @@ class AiTestService:
                 await uow.ai_tests.remove(unfit.id)
             await uow.commit()
         return tests
+
+    async def units_in(self, tenant_id: TenantId, endings: Iterable[Ending]) -> dict[str, Unit]:
+        async with self.uow(tenant_id) as uow:
+            return await read_units(uow, endings)
 
     async def get(self, tenant_id: TenantId, test_id: UUID) -> AiTest:
         for test in await self.sync_and_list(tenant_id):

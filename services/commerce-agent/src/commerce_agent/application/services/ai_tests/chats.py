@@ -1,7 +1,7 @@
 """Reads a chat as a test sees it: messages with their replies, and how it ended."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from typing import Final
 from uuid import UUID
@@ -11,6 +11,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.ai_test import Ending
 from commerce_agent.domain.services.pricing import total_before_payment
 from commerce_agent.domain.services.text.message_text import text_for_agent
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.delivery import Location
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
@@ -66,6 +67,15 @@ async def read_ending(uow: UnitOfWork, chat: ConversationId, rows: Sequence[Mess
     lines = sum((Counter({line.sku: line.quantity}) for line in order.lines), Counter[str]())
     total = total_before_payment(order.subtotal, order.charges).amount
     return Ending(order_placed=True, lines=dict(lines), total=total, handed_over=handed_over)
+
+
+async def read_units(uow: UnitOfWork, endings: Iterable[Ending]) -> dict[str, Unit]:
+    """Return the unit of each SKU that the endings name. A deleted variant has none."""
+    units = {sku: NO_UNIT for ending in endings for sku in ending.lines or ()}
+    products = await uow.products.find_listed(skus=list(units), names=[], lock=False)
+    return units | {
+        variant.sku: variant.unit for product in products for variant in product.variants
+    }
 
 
 def _as_text(row: MessageRow) -> str:

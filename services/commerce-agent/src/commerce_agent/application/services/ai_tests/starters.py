@@ -52,26 +52,27 @@ def starter_tests(tenant: Tenant, products: Sequence[ProductRow]) -> Iterator[Ai
         return
     english = tenant.language is Language.ENGLISH
     shipping = tenant.selling.shipping
-    in_stock = [(p, v) for p, v in variants if not v.track_stock or v.stock >= p.min_quantity]
+    in_stock = [(p, v) for p, v in variants if v.has(v.unit.to_steps(p.min_quantity))]
     simple = [(p, v) for p, v in in_stock if not any(g.required for g in p.option_groups)]
     gone = next((f"{p.name} {v.name}".strip() for p, v in variants if not v.in_stock), "")
     product, variant = (simple or in_stock or variants)[0]
     item = f"{product.name} {variant.name}".strip()
-    count = product.min_quantity
+    steps = variant.unit.to_steps(product.min_quantity)
+    count = variant.unit.format(steps, tenant.language)
     # The shop's own address is the only one that is surely within its delivery area.
     place = f"{tenant.profile.address} {shipping.origin.url if shipping.origin else ''}".strip()
     delivery = _PICK_UP[english] if shipping.pick_up else _DELIVER[english].format(place)
     values = {
         "item": item,
         "gone": gone,
-        "price": format_money(variant.offer().price, tenant.language.value),
+        "price": format_money(variant.current_whole_price, tenant.language.value),
         "order": _ORDER[english].format(count=count, item=item, delivery=delivery),
     }
     can_order = simple and (shipping.pick_up or tenant.profile.address)
     fits = {"in_stock": in_stock, "sold_out": gone, "no_consent": can_order, "order": can_order}
     endings = {
         "complaint": Ending(handed_over=True),
-        "order": Ending(order_placed=True, lines={variant.sku: count}),
+        "order": Ending(order_placed=True, lines={variant.sku: steps}),
     }
     for kind, texts in _TEXTS.items():
         messages, words = texts[english]

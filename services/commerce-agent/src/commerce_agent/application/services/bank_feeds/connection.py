@@ -17,6 +17,7 @@ from commerce_agent.application.ports.bank_feeds import (
 )
 from commerce_agent.application.services.bank_feeds.credentials import FeedCredentials
 from commerce_agent.application.services.bank_feeds.polling import banks_of_shop
+from commerce_agent.application.services.channels.held_deadlines import end_feed_wait
 from commerce_agent.application.tasks import feed_poll_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_feeds.feed import BadBankFeed, BankFeed, BankFeedNotFound
@@ -106,6 +107,7 @@ class BankFeedService:
         async with self.uow(tenant_id) as uow:
             feed = await _get(uow)
             token = FeedCredentials.of(await uow.tenants.get(tenant_id), self.keys).token(feed)
+            await end_feed_wait(uow, feed, at=await uow.now())
             await uow.bank_feeds.delete()
             await uow.commit()
 
@@ -195,4 +197,5 @@ async def _take_accounts(uow: UnitOfWork, feed: BankFeed, banks: Sequence[FeedBa
 
     at = await uow.now()
     accounts = [replace(feed.account(bank.number, at=at), is_active=bank.is_active) for bank in own]
+    await end_feed_wait(uow, feed, at=at)
     feed.record_connection(accounts, at=at)

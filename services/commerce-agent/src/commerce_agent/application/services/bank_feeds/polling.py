@@ -16,6 +16,7 @@ from commerce_agent.application.ports.bank_feeds import (
 )
 from commerce_agent.application.services.bank_feeds.credentials import FeedCredentials
 from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.channels.held_deadlines import end_feed_wait
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_feeds.feed import BankFeed, FeedAccount
 from commerce_agent.domain.entities.tenant import Tenant
@@ -67,6 +68,7 @@ class FeedPolling:
                 if accounts is None:
                     feed.record_failure(is_token_refused=is_token_refused, at=at)
                 else:
+                    await end_feed_wait(uow, feed, at=at)
                     feed.record_poll(accounts, at=at)
                 await uow.bank_feeds.save(feed)
             uow.tx.finish_with_commit(claim)
@@ -99,12 +101,12 @@ class FeedPolling:
             account = replace(account, read_at=min(bank.read_at, at))
             reading = replace(reading, complete_from=first_day, complete_until=account.read_at)
         await self.lines.add(tenant.id, reading)
-        return account
+        return replace(account, has_unreadable_line=found.has_unreadable_line)
 
     async def _refresh(
         self, tenant: Tenant, token: str, banks: Sequence[FeedBank], at: datetime
     ) -> None:
-        """Ask for a new reading. Without one, an early transfer waits for a person's tap."""
+        """Ask for a new reading. Without one, a transfer waits for the next or for a person."""
         is_out_of_points = False
         for bank in banks:
             if not bank.is_active:

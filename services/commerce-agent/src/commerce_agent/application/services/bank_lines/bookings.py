@@ -1,10 +1,13 @@
 """Booking a bank line that pays no order: an expense, a move, a courier's payout or income."""
 
 import random
-from dataclasses import dataclass
+from collections.abc import Collection
+from dataclasses import dataclass, replace
 from typing import Final
 from uuid import UUID
 
+from commerce_agent.application.services.bank_lines.acceptance import NoSuchCandidate
+from commerce_agent.application.services.bank_lines.candidates import find_candidates
 from commerce_agent.application.services.bank_links import explain_with_booked
 from commerce_agent.application.services.courier_payouts.booking import (
     NewPayout,
@@ -24,6 +27,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineLink, LinkKind
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.money_account import AccountKind
+from commerce_agent.domain.entities.payments.courier_payout import CourierPayout
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
@@ -113,13 +117,7 @@ class BankLineBookings:
                 raise BadLink("Only money that came in can have a fee or be a courier's payout.")
 
             if is_payout:
-                new = NewPayout(
-                    courier_id=other.id,
-                    account_id=own_id,
-                    amount=line.money,
-                    fee=fee,
-                    paid_at=line.paid_at,
-                )
+                new = _from_line(NewPayout(amount=line.money, fee=fee, courier_id=other.id), line)
                 entry_id = (await book_payout(uow, new, actor=actor, rng=self.rng)).entry_id
             else:
                 sides = (other.id, own_id) if line.is_credit else (own_id, other.id)
@@ -128,6 +126,54 @@ class BankLineBookings:
                 )
                 entry_id = move.arrived.id if line.is_credit else move.sent.id
             await _link(uow, line_id, LinkKind.ACCOUNT_ENTRY, entry_id, actor)
+            await uow.commit()
+
+    async def book_payout(
+        self, tenant_id: TenantId, line_id: UUID, new: NewPayout, *, actor: str
+    ) -> CourierPayout:
+        """Raises `BadLink` for money that went out."""
+        line = await self._unexplained(tenant_id, line_id)
+        if not line.is_credit:
+            raise BadLink("Only money that came in can have a fee or be a courier's payout.")
+        async with self.uow(tenant_id) as uow:
+            payout = await book_payout(uow, _from_line(new, line), actor=actor, rng=self.rng)
+            await _link(uow, line_id, LinkKind.ACCOUNT_ENTRY, payout.entry_id, actor)
+            await uow.commit()
+        return payout
+
+    async def add_payout_fee(
+        self,
+        tenant_id: TenantId,
+        line_id: UUID,
+        entry_ids: Collection[UUID],
+        *,
+        fee_includes_shipping: bool | None,
+        actor: str,
+    ) -> None:
+        """Replace payouts that lack their fee with one of the line's amount, for the same parcels.
+
+        Raises `NoSuchCandidate`, `PayoutNotReversible`.
+        """
+        line = await self._unexplained(tenant_id, line_id)
+        async with self.uow(tenant_id) as uow:
+            fee = await _unrecorded_fee(uow, line, entry_ids)
+            found = [await uow.courier_payouts.find_by_entry(key) for key in set(entry_ids)]
+            wrong = [payout for payout in found if payout]
+            parcels = [parcel.order_id for payout in wrong for parcel in payout.parcels]
+            await uow.courier_payouts.lock_parcels(parcels)
+            for payout in wrong:
+                await reverse_payout(uow, payout.id, reason=_NO_REASON, actor=actor)
+            await uow.flush()
+
+            new = NewPayout(
+                amount=line.money,
+                fee=fee,
+                fee_includes_shipping=fee_includes_shipping,
+                courier_id=wrong[0].courier_account_id,
+                parcels=[*map(str, parcels)],
+            )
+            right = await book_payout(uow, _from_line(new, line), actor=actor, rng=self.rng)
+            await _link(uow, line_id, LinkKind.ACCOUNT_ENTRY, right.entry_id, actor)
             await uow.commit()
 
     async def remove(self, tenant_id: TenantId, line_id: UUID) -> None:
@@ -164,10 +210,23 @@ async def reverse_booked(uow: UnitOfWork, link: LineLink, *, actor: str, reason:
         await reverse_entries(uow, entry.source_id, actor=actor, reason=reason)
 
 
+async def _unrecorded_fee(uow: UnitOfWork, line: BankLine, entry_ids: Collection[UUID]) -> int:
+    found = await find_candidates(uow, [line])
+    for candidate in found[line.id]:
+        if candidate.unrecorded_fee and candidate.ids == set(entry_ids):
+            return candidate.unrecorded_fee
+    raise NoSuchCandidate
+
+
 async def _link(uow: UnitOfWork, line_id: UUID, kind: LinkKind, entry_id: UUID, actor: str) -> None:
     line = await uow.bank_lines.get(line_id)
     link = LineLink(kind=kind, entry_id=entry_id, is_booked=True)
     await explain_with_booked(uow, line, [link], actor=actor)
+
+
+def _from_line(new: NewPayout, line: BankLine) -> NewPayout:
+    account_id = MoneyAccountId(line.account_id)
+    return replace(new, amount=line.money, account_id=account_id, paid_at=line.paid_at)
 
 
 def _unsigned(line: BankLine) -> Money:

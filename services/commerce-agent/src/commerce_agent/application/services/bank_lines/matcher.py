@@ -2,10 +2,16 @@
 
 import random
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import NamedTuple
 from uuid import UUID
 
-from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
+from commerce_agent.application.services.payments.applications import lock_orders
+from commerce_agent.application.services.payments.booking import (
+    ReceiptOptions,
+    book_receipts,
+    revive_expired,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineLink, LinkKind
 from commerce_agent.domain.entities.order import Order
@@ -17,11 +23,11 @@ from commerce_agent.domain.services.bank_lines.matching import (
     MAX_GAP,
     is_accounted_for,
     pair_with_entries,
-    pays_by_itself,
-    sole_claimant,
 )
+from commerce_agent.domain.services.bank_lines.paying import pays_by_itself, sole_claimant
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
+from shared.kernel.errors import Conflict, Invalid
 from shared.kernel.money import Money
 
 
@@ -82,17 +88,44 @@ async def mark_balance(uow: UnitOfWork, order_id: OrderId) -> BankLine | None:
     return None
 
 
-async def find_sole_order(uow: UnitOfWork, amount: int) -> OrderId | None:
-    claimants = await uow.bank_matches.claimants([amount])
-    sole = sole_claimant(claimants.get(amount, ()))
-    return sole.id if sole else None
+async def preview_matches(uow: UnitOfWork, lines: Sequence[BankLine]) -> list[Match]:
+    """Pair lines with the orders that they would pay. Of two equal lines, the first does.
+
+    No order is locked, because the caller holds the lines.
+    """
+    claimants = await uow.bank_matches.claimants({line.whole_amount for line in lines})
+    matches: dict[int, Match] = {}
+    for line in lines:
+        sole = sole_claimant(claimants.get(line.whole_amount, ()))
+        for order in await uow.bank_matches.read_orders([sole.id] if sole else []):
+            if await may_pay(uow, line, order):
+                matches.setdefault(line.whole_amount, Match(line, order))
+    return list(matches.values())
+
+
+async def preview_payments(uow: UnitOfWork, matches: Sequence[Match]) -> dict[UUID, BankLine]:
+    """Return the matches' lines, without those whose expired order has lost its stock or voucher.
+
+    The caller holds no lock yet, and rolls back, because both are taken to see that they are there.
+    """
+    expired = await lock_orders(uow, [order.id for _, order in matches if order.has_expired])
+    if expired:
+        await uow.stock.lock(*expired.values())
+
+    paying = {}
+    for line, order in matches:
+        with suppress(Conflict, Invalid):
+            if order.id in expired:
+                await revive_expired(uow, expired[order.id], honour_voucher=False)
+            paying[line.id] = line
+    return paying
 
 
 async def may_pay(uow: UnitOfWork, line: BankLine, order: Order) -> bool:
     """Check whether a line pays the only order that awaits its amount."""
     tenant = await uow.tenants.get(line.tenant_id)
     account = await uow.money_accounts.get(MoneyAccountId(line.account_id))
-    if not pays_by_itself(line, order, tenant, account.number):
+    if not pays_by_itself(line, order, tenant, account.number, at=await uow.now()):
         return False
     return not await uow.bank_matches.has_counterpart(line)
 
@@ -123,8 +156,9 @@ async def book_line(
 
 
 async def _lock_sole_order(uow: UnitOfWork, amount: int) -> Order | None:
-    order_id = await find_sole_order(uow, amount)
-    return await uow.orders.get(order_id) if order_id else None
+    claimants = await uow.bank_matches.claimants([amount])
+    sole = sole_claimant(claimants.get(amount, ()))
+    return await uow.orders.get(sole.id) if sole else None
 
 
 async def _has_receipt(uow: UnitOfWork, line: BankLine) -> bool:

@@ -1,9 +1,10 @@
 """Stores a reading: each line once, linked to what the books already have of it."""
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Final
+from uuid import UUID
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.bank_line import BankLine
@@ -19,12 +20,15 @@ from commerce_agent.domain.services.bank_lines.matching import (
     MATCHER,
     MAX_GAP,
     is_accounted_for,
-    is_not_older,
-    may_be_transfer,
+    is_round,
     pair_with_entries,
 )
+from commerce_agent.domain.services.bank_lines.origins import is_marked_by_bank
+from commerce_agent.domain.services.bank_lines.paying import is_not_older, may_be_transfer
+from commerce_agent.domain.services.bank_lines.qris_settlements import settlement_gross
 from commerce_agent.domain.value_objects.bank_readings import BankReading, LineSource
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
+from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from shared.kernel.errors import Detail, Invalid
 
 _SEARCHED: Final = MAX_GAP + timedelta(days=1)
@@ -88,6 +92,9 @@ async def store_reading(
         account.id, incoming, first_day=first_day, last_day=last_day
     )
     known = find_known(incoming, stored)
+    settings = tenant.payment_settings
+    if settings.wider_matching:
+        await _disregard_remarks(uow, incoming, known, settings)
     bounds_before = {line.id: line.not_before for line in stored}
     for line in incoming:
         if line.id in known:
@@ -106,10 +113,40 @@ async def store_reading(
     ]
     linked = await _link_or_mark(uow, account, unexplained, untried, calendar) if unexplained else 0
     for line in untried:
+        if settlement_gross(line, settings):
+            line.queue_for_matching()
         if line.id not in bounds_before and not line.awaits_match:
             line.leave_unmatched(at=now)
     await uow.flush()
     return StoredReading(lines=lines, added=len(incoming) - len(known), linked=linked)
+
+
+async def _disregard_remarks(
+    uow: UnitOfWork, lines: Sequence[BankLine], known: Container[UUID], settings: PaymentSettings
+) -> None:
+    """Drop an origin that may come from a remark, if the amount is a customer's.
+
+    Otherwise it stays as a hint, since a courier writes "COD" in the same place. A known line
+    keeps what its first reading decided.
+    """
+    for line in lines:
+        if line.origin is None or is_marked_by_bank(line.text, settings.bank_accounts):
+            continue
+        if line.id in known or await _is_customers_amount(uow, line):
+            line.disregard_remark()
+
+
+async def _is_customers_amount(uow: UnitOfWork, line: BankLine) -> bool:
+    """Check for an order that awaits exactly this amount, or a receipt of it without a line."""
+    amount = line.whole_amount
+    if is_round(amount, line.currency):
+        return False
+    if amount in await uow.bank_matches.claimants([amount]):
+        return True
+    receipts = await uow.bank_matches.unlinked_receipts(
+        line.account_id, amount, start=line.paid_at - MAX_GAP, end=line.paid_at + MAX_GAP
+    )
+    return bool(receipts)
 
 
 def _days_to_search(lines: Sequence[BankLine], now: datetime) -> tuple[date, date]:

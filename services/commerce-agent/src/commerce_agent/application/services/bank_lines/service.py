@@ -7,19 +7,24 @@ from datetime import timedelta
 from typing import Final, Unpack
 from uuid import UUID
 
-import structlog
-
-from commerce_agent.application.ports.bank_lines import OrderSuggestion
+from commerce_agent.application.services.bank_lines.acceptance import (
+    accept_candidate,
+    lock_orders_of,
+    restore_amounts,
+)
+from commerce_agent.application.services.bank_lines.automatic import AutomaticBookings
 from commerce_agent.application.services.bank_lines.bookings import reverse_booked
+from commerce_agent.application.services.bank_lines.candidates import (
+    find_candidates,
+    find_lines_for,
+)
 from commerce_agent.application.services.bank_lines.matcher import (
-    Match,
     book_line,
-    find_sole_order,
-    mark_balance,
-    match_line,
-    may_pay,
+    preview_matches,
+    preview_payments,
 )
 from commerce_agent.application.services.bank_lines.readings import account_of, store_reading
+from commerce_agent.application.services.bank_lines.suggestions import Suggestions
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions
 from commerce_agent.application.services.payments.corrections import (
@@ -36,22 +41,17 @@ from commerce_agent.domain.entities.bank_line import (
     LinkKind,
     NothingToUndo,
 )
-from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
+from commerce_agent.domain.services.bank_lines.candidates import Candidate
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.bank_readings import BankReading
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
-from shared.kernel.errors import Conflict, Invalid, Unavailable
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.messaging.port import Claim
 
-log = structlog.get_logger()
-
-_SUGGESTED_WITHIN: Final = timedelta(days=31)
 _LINKED_WITHIN: Final = timedelta(days=366)
-_MAX_SUGGESTED_ENTRIES: Final = 5
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,20 +69,16 @@ class ReadingResult:
         return len(self.lines) - self.added
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Suggestions:
-    """The orders and entries that may explain a line, the likeliest first."""
-
-    orders: Sequence[OrderSuggestion] = ()
-    entries: Sequence[RecordedEntry] = ()
-
-
 @dataclass(frozen=True, slots=True)
 class BankLineService:
     """Each method that takes a line's id raises `BankLineNotFound`."""
 
     uow: UnitOfWorkFactory
     rng: random.Random
+
+    @property
+    def _automatic(self) -> AutomaticBookings:
+        return AutomaticBookings(self.uow, self.rng)
 
     async def add(
         self, tenant_id: TenantId, *readings: BankReading, dry_run: bool = False
@@ -100,15 +96,20 @@ class BankLineService:
             lines = [line for index in sorted(stored) for line in stored[index].lines]
             waiting = [line for line in dict.fromkeys(lines) if line.awaits_match]
             if dry_run:
-                paid = await _preview(uow, waiting)
+                matches = await preview_matches(uow, waiting)
             else:
                 if waiting:
                     await uow.tx.enqueue(bank_match_task())
                 await uow.commit()
 
-        if not dry_run:
-            paid = await self._match_now(tenant_id, waiting)
-            lines = [paid.get(line.id, line) for line in lines]
+        if dry_run:
+            async with self.uow(tenant_id) as uow:  # apart, because orders are locked before lines
+                paid = await preview_payments(uow, matches)
+        else:
+            settled = await self._automatic.settle_now(tenant_id, waiting)
+            paid = await self._automatic.match_now(tenant_id, waiting)
+            booked = settled | paid
+            lines = [booked.get(line.id, line) for line in lines]
         return ReadingResult(
             lines=lines,
             added=sum(reading.added for reading in stored.values()),
@@ -117,11 +118,12 @@ class BankLineService:
         )
 
     async def handle(self, claim: Claim) -> None:
-        """Match the lines that `add` stored and did not get to."""
+        """Match the lines that `add` stored and did not get to, and the QRIS settlements."""
+        await self._automatic.settle(claim.tenant_id)
         async with self.uow(claim.tenant_id) as uow:
             waiting = await uow.bank_lines.awaiting_match()
         for line_id, amount in waiting:
-            await self._match_with_balance(claim.tenant_id, line_id, amount)
+            await self._automatic.match_with_balance(claim.tenant_id, line_id, amount)
         async with self.uow(claim.tenant_id) as uow:
             uow.tx.finish_with_commit(claim)
             await uow.commit()
@@ -134,28 +136,45 @@ class BankLineService:
         async with self.uow(tenant_id) as uow:
             return await uow.bank_lines.get(line_id)
 
+    async def candidates(
+        self, tenant_id: TenantId, lines: Sequence[BankLine]
+    ) -> dict[UUID, list[Candidate]]:
+        async with self.uow(tenant_id) as uow:
+            return await find_candidates(uow, lines)
+
     async def suggestions(
         self, tenant_id: TenantId, lines: Sequence[BankLine]
     ) -> dict[UUID, Suggestions]:
-        """Return the suggestions for each of these lines. An explained one has none."""
-        unexplained = [line for line in lines if not line.is_explained]
-        credits = [line.id for line in unexplained if line.is_credit]
-        async with self.uow(tenant_id) as uow:
-            orders = await uow.bank_matches.suggested_orders(credits) if credits else {}
-            entries = await _entries_near(uow, unexplained, _SUGGESTED_WITHIN)
+        found = await self.candidates(tenant_id, lines)
+        return {line_id: Suggestions.of(candidates) for line_id, candidates in found.items()}
 
-        found = dict.fromkeys((line.id for line in lines), Suggestions())
-        for line in unexplained:
-            equal = [
-                entry
-                for entry in entries[line.account_id]
-                if entry.amount == line.whole_amount and entry.distance(line) <= _SUGGESTED_WITHIN
-            ]
-            equal.sort(key=lambda entry: entry.distance(line))
-            found[line.id] = Suggestions(
-                orders=orders.get(line.id, ()), entries=equal[:_MAX_SUGGESTED_ENTRIES]
+    async def lines_for_orders(
+        self, tenant_id: TenantId, order_ids: Collection[OrderId], *, if_certain: bool = False
+    ) -> list[BankLine]:
+        async with self.uow(tenant_id) as uow:
+            return await find_lines_for(uow, order_ids, if_certain=if_certain)
+
+    async def accept(
+        self,
+        tenant_id: TenantId,
+        line_id: UUID,
+        ids: Collection[UUID],
+        *,
+        actor: str,
+        if_certain: bool = False,
+    ) -> BankLine:
+        """Explain a line by the candidate with these ids.
+
+        ``if_certain`` is for a caller who was shown no others: a new rival then stops it.
+
+        Raises `BankLineExplained`, `NoSuchCandidate`, `OutOfStock`, `VoucherRefused`.
+        """
+        async with self.uow(tenant_id) as uow:
+            line = await accept_candidate(
+                uow, line_id, ids, if_certain=if_certain, actor=actor, rng=self.rng
             )
-        return found
+            await uow.commit()
+        return line
 
     async def pay_orders(
         self,
@@ -179,13 +198,35 @@ class BankLineService:
         return line
 
     async def link(
-        self, tenant_id: TenantId, line_id: UUID, entry_ids: Collection[UUID], *, actor: str
+        self,
+        tenant_id: TenantId,
+        line_id: UUID,
+        entry_ids: Collection[UUID],
+        *,
+        actor: str,
+        accept_near: bool = False,
     ) -> BankLine:
-        """Explain a line by entries that the books have. Raises `BankLineExplained`, `BadLink`."""
+        """Explain a line by entries that the books have.
+
+        With ``accept_near``, receipts that are a candidate are corrected to the line's amount.
+
+        Raises `BankLineExplained`, `BadLink`.
+        """
+        if accept_near:
+            found = await self.candidates(tenant_id, [await self.get(tenant_id, line_id)])
+            for candidate in found[line_id]:
+                is_recorded = candidate.can_be_accepted and not candidate.orders
+                if is_recorded and candidate.ids == set(entry_ids):
+                    return await self.accept(tenant_id, line_id, entry_ids, actor=actor)
+
         async with self.uow(tenant_id) as uow:
             line = await uow.bank_lines.get(line_id)
             line.require_unexplained()
-            near = (await _entries_near(uow, [line], _LINKED_WITHIN))[line.account_id]
+            near = await uow.bank_matches.unlinked_entries(
+                line.account_id,
+                start=line.paid_at - _LINKED_WITHIN,
+                end=line.paid_at + _LINKED_WITHIN,
+            )
             named = [entry for entry in near if not set(entry.ids).isdisjoint(entry_ids)]
             entries = await uow.bank_matches.lock_receipts(named)
             links = [link for entry in entries for link in entry.links]
@@ -205,7 +246,7 @@ class BankLineService:
         reason: str = "",
         notify: bool | None = None,
     ) -> BankLine:
-        """Make a line unexplained, and reverse what was booked from it.
+        """Make a line unexplained, and take back what was booked or corrected from it.
 
         Its receipts' orders wait for payment again, and with ``notify`` the customers are told.
 
@@ -215,15 +256,15 @@ class BankLineService:
         reason = optional_line(reason, field="reason", longest=limits.REASON)
         async with self.uow(tenant_id) as uow:  # orders are locked before the line and payments
             seen = await uow.bank_lines.get(line_id)
-            unlocked = [await uow.payments.get(key) for key in _booked_receipts(seen)]
 
         async with self.uow(tenant_id) as uow:
             if booked := _booked_entry(seen):
                 await reverse_booked(uow, booked, actor=actor, reason=reason)
                 line = await uow.bank_lines.get(line_id)
             else:
-                await lock_orders(uow, (key for receipt in unlocked for key in receipt.order_ids))
+                await lock_orders_of(uow, seen.entry_ids)
                 line = await _release_line(uow, seen, actor=actor, reason=reason, notify=notify)
+                await restore_amounts(uow, seen.links, actor=actor, rng=self.rng)
             await uow.commit()
         return line
 
@@ -235,58 +276,15 @@ class BankLineService:
             await uow.commit()
         return line
 
-    async def _match_now(
-        self, tenant_id: TenantId, lines: Sequence[BankLine]
-    ) -> dict[UUID, BankLine]:
-        """Match stored lines, and return those that paid an order."""
-        paid: dict[UUID, BankLine] = {}
-        for line in lines:
-            try:
-                matched = await self._match_with_balance(tenant_id, line.id, line.whole_amount)
-                paid |= {each.id: each for each in matched}
-            except Unavailable as error:  # the reading is stored, and the task tries again
-                log.warning("bank_match_deferred", line=str(line.id), code=error.code)
-        return paid
-
-    async def _match_with_balance(
-        self, tenant_id: TenantId, line_id: UUID, amount: int
-    ) -> list[BankLine]:
-        """Match a line and, if it is a deposit, a stored line of the balance."""
-        first = await self._match(tenant_id, line_id, amount)
-        if first is None:
-            return []
-        if not first.order.amount_due.amount:
-            return [first.line]
-
-        async with self.uow(tenant_id) as uow:  # apart, because lines are locked before stock
-            balance = await mark_balance(uow, first.order.id)
-            if balance is None:
-                return [first.line]
-            await uow.tx.enqueue(bank_match_task())
-            await uow.commit()
-        second = await self._match(tenant_id, balance.id, balance.whole_amount)
-        return [first.line, second.line] if second else [first.line]
-
-    async def _match(self, tenant_id: TenantId, line_id: UUID, amount: int) -> Match | None:
-        try:
-            async with self.uow(tenant_id) as uow:
-                paid = await match_line(uow, line_id, amount, self.rng)
-                await uow.commit()
-        except (Conflict, Invalid) as error:  # the order refused it, so it stays a suggestion
-            log.warning("bank_match_refused", line=str(line_id), code=error.code)
-            async with self.uow(tenant_id) as uow:
-                line = await uow.bank_lines.get(line_id)
-                line.leave_unmatched(at=await uow.now())
-                await uow.commit()
-            return None
-        return paid
-
 
 async def _release_line(
     uow: UnitOfWork, seen: BankLine, *, actor: str, reason: str, notify: bool | None
 ) -> BankLine:
     """Unlink a line that is still as it was seen, and reverse the receipts booked from it."""
     line = await uow.bank_lines.get(seen.id)
+    if line.is_private:
+        line.unmark_private()
+        return line
     if not line.is_explained:
         raise NothingToUndo
     if line.links != seen.links:
@@ -299,29 +297,6 @@ async def _release_line(
         await reverse_receipt(uow, receipt, reason=reason, actor=actor, notify=notify)
     line.release()
     return line
-
-
-async def _preview(uow: UnitOfWork, lines: Sequence[BankLine]) -> dict[UUID, BankLine]:
-    """Return the lines that would pay an order. Of two equal ones, the first does."""
-    paying: dict[int, BankLine] = {}
-    for line in lines:
-        order_id = await find_sole_order(uow, line.whole_amount)
-        if order_id and await may_pay(uow, line, await uow.orders.get(order_id)):
-            paying.setdefault(line.whole_amount, line)
-    return {line.id: line for line in paying.values()}
-
-
-async def _entries_near(
-    uow: UnitOfWork, lines: Sequence[BankLine], within: timedelta
-) -> dict[UUID, list[RecordedEntry]]:
-    """Return, for each of the lines' accounts, the unlinked entries around their times."""
-    entries = {}
-    for account_id in {line.account_id for line in lines}:
-        times = [line.paid_at for line in lines if line.account_id == account_id]
-        entries[account_id] = await uow.bank_matches.unlinked_entries(
-            account_id, start=min(times) - within, end=max(times) + within
-        )
-    return entries
 
 
 def _booked_receipts(line: BankLine) -> list[PaymentId]:

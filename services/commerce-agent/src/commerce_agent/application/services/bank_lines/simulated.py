@@ -8,11 +8,8 @@ from commerce_agent.application.services.payments.booking import ReceiptOptions,
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.bank_lines.matching import (
-    MATCHER,
-    awaits_transfer,
-    pays_by_itself,
-)
+from commerce_agent.domain.services.bank_lines.matching import MATCHER
+from commerce_agent.domain.services.bank_lines.paying import awaits_transfer, pays_by_itself
 from commerce_agent.domain.value_objects.bank_readings import LineSource
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -75,8 +72,10 @@ class SimulatedTransfers:
 
             tenant = await uow.tenants.get(tenant_id)
             line = await _unsaved_line(uow, order, amount)
-            accounts = tenant.payment_settings.bank_accounts
-            if not any(pays_by_itself(line, order, tenant, each.number) for each in accounts):
+            numbers = [account.number for account in tenant.payment_settings.bank_accounts]
+            if not any(
+                pays_by_itself(line, order, tenant, number, at=line.paid_at) for number in numbers
+            ):
                 raise NoAwaitedTransfer if order.has_unique_amount else NoUniqueCode
 
             options: ReceiptOptions = {"allow_partial": True, "is_simulated": True}

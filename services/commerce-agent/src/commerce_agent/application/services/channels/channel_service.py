@@ -5,6 +5,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import overload
 
+from commerce_agent.application.services.channels.hearing import end_wait
 from commerce_agent.application.services.channels.secrets import (
     API_KEY,
     PREVIOUS_WEBHOOK_SECRET,
@@ -149,6 +150,8 @@ class ChannelService:
                 verify_token_ciphertext=_encrypt(cipher, verify_token, VERIFY_TOKEN, channel_id),
             )
             channel.set_ai_mode(ai_mode, allows_demo_model=allows_demo_model, at=self.now())
+            if not channel.active and channel.heard_until is not None:
+                await end_wait(uow, channel, at=await uow.now())
             await uow.commit()
         if self.follow_mode and (ai_mode is not None or allows_demo_model is not None):
             await self.follow_mode(tenant_id, channel_id)

@@ -66,7 +66,8 @@ class SessionMonitor:
             now = await uow.now()
             channel.observe(reading.session.status, at=now, phone=read_phone(reading.session.phone))
             channel.record_obstacle(reading.obstacle)
-            if channel.state is ChannelState.WORKING and before.state is not ChannelState.WORKING:
+            is_behind = before.state is not ChannelState.WORKING or channel.is_catching_up
+            if channel.state is ChannelState.WORKING and is_behind:
                 await uow.tx.enqueue(repair_task(channel.id))
             is_restarting = _is_restart_due(channel, reading, now)
             if is_restarting:

@@ -68,6 +68,12 @@ class ContactModeService:
         await self.modes.follow_contact(tenant_id, contact.id)
         return contact
 
+    async def lock_chats(self, tenant_id: TenantId, customer_id: CustomerId) -> None:
+        """Take `set_mode`'s first locks, in a transaction that changes the customer before it."""
+        async with self.uow(tenant_id) as uow:
+            await uow.conversations.of_customers([customer_id])
+            await uow.commit()
+
     async def mark_private(
         self,
         tenant_id: TenantId,

@@ -37,7 +37,7 @@ _PERIOD: Final = timedelta(days=7)
 _MAX_MESSAGES: Final = 300
 _MIN_RECHECK_DELAY: Final = timedelta(seconds=2)
 _MAX_WAIT: Final = timedelta(days=1)
-"""How long the task waits for a number that is disconnected. Staff are alerted to that anyway."""
+"""The longest wait for a number that is disconnected. Staff are alerted to that anyway."""
 
 
 async def request_earlier_messages(
@@ -55,7 +55,7 @@ async def request_earlier_messages(
 
 @dataclass(frozen=True, slots=True)
 class _History:
-    """What the server has of one chat."""
+    """One chat's history on the server."""
 
     addresses: Sequence[str]
     messages: Sequence[MessageEvent]

@@ -7,7 +7,8 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
-from commerce_agent.application.services.notifications.orders import announce_placed, send_notice
+from commerce_agent.application.services.notifications.confirmations import announce_placed
+from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.application.tasks import deal_task, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver

@@ -7,11 +7,16 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
+from commerce_agent.application.ports.conversations.send_store import UnannouncedOrder
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.conversations.recorded_proposals import close_recorded
-from commerce_agent.application.services.notifications.orders import announce_placed
+from commerce_agent.application.services.notifications.confirmations import (
+    announce_placed,
+    mark_reply_as_confirmation,
+)
 from commerce_agent.application.tasks import FOLLOW_UP_DELAY, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.order_events import OrderEvent
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from shared.kernel.ids import ConversationId
@@ -56,6 +61,8 @@ class OrderFollowUp:
                 )
                 if unannounced and is_replying:
                     waited = await uow.now() - unannounced[0].placed_at
+                    await _mark_delayed_replies(uow, conversation, unannounced, waited=waited)
+                    await uow.commit()
                     raise Postpone(min(max(waited / 2, FOLLOW_UP_DELAY), MAX_DELAY))
                 if unannounced:
                     await announce_placed(uow, conversation, await language_for(uow, conversation))
@@ -64,3 +71,21 @@ class OrderFollowUp:
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         await self.announcements.conversation_changed(claim.tenant_id, conversation_id)
+
+
+async def _mark_delayed_replies(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    unannounced: Sequence[UnannouncedOrder],
+    *,
+    waited: timedelta,
+) -> None:
+    """Have confirmations that an outage holds up checked, since their orders may change."""
+    channel = await uow.channels.get(conversation.channel_id)
+    if channel.unable_to_send_since is None and waited < MAX_DELAY:
+        return
+
+    language = await language_for(uow, conversation)
+    for each in unannounced:
+        order = await uow.orders.get(each.order_id)
+        await mark_reply_as_confirmation(uow, conversation, order, language)

@@ -32,7 +32,7 @@ _MAX_SIMILAR: Final = 3
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InBooks:
-    """What the books hold of one proposal."""
+    """The records that match one proposal."""
 
     is_recorded: bool = False
     recorded_as: UUID | None = None
@@ -107,7 +107,7 @@ async def _find_order(
     others = [
         order
         for order in await uow.proposals.orders_since(customer_id, start - SAME_OCCASION)
-        if order.id != proposed.replaces and order.id not in taken
+        if order.id != proposed.replaces and order.id not in taken and not order.is_opening_balance
     ]
     for order in others:
         is_in_time = order.confirmed_at is not None and start <= order.confirmed_at <= end

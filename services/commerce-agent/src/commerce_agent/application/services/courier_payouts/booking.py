@@ -34,6 +34,7 @@ from commerce_agent.domain.services.payments.courier_payouts import (
     CodParcel,
     find_parcels,
     plan_payout,
+    require_whole_parcels,
     total_of,
 )
 from commerce_agent.domain.services.text.money_format import format_money
@@ -65,6 +66,8 @@ class NewPayout:
     """Without `account_id`, a bank account by number or bank. ``None`` is a shop's only one."""
     paid_at: datetime | None = None
     note: str = ""
+    allow_left_over: bool = True
+    """False refuses money that pays only a part of a parcel, since a fee may be missing."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,7 +99,10 @@ async def book_payout(
     courier = await _lock_courier(uow, new.courier_id, named)
 
     position = await uow.courier_payouts.position(courier.id)
-    plan = plan_payout(position, named, Money(new.amount.amount + new.fee, currency))
+    paid = Money(new.amount.amount + new.fee, currency)
+    plan = plan_payout(position, named, paid)
+    if plan.left_over and not new.allow_left_over:
+        require_whole_parcels(position, named, paid)
     prepaid = next((each for each in await uow.money_accounts.all() if each.is_prepaid), None)
     fee = await _divide_fee(uow, new, plan.parcels, has_prepaid_account=prepaid is not None)
 

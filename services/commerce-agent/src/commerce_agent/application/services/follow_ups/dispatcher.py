@@ -7,6 +7,7 @@ from uuid import UUID
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import SendKind
+from commerce_agent.application.services.channels.held_deadlines import NUMBER_RECHECK_DELAY
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
 from commerce_agent.application.services.follow_ups.stock_requests import is_in_stock
 from commerce_agent.application.services.notifications.send import customer_values, queue_proactive
@@ -27,6 +28,7 @@ from commerce_agent.domain.services.customer_texts.follow_ups import (
     render_follow_up,
     text_in_effect,
 )
+from commerce_agent.domain.services.customer_texts.orders import line_text
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours, quiet_from
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
@@ -52,7 +54,7 @@ async def queue_follow_up(
     tenant = await uow.tenants.get(follow_up.tenant_id)
     customer = await uow.customers.get(conversation.customer_id)
     language = language_of(customer.preferred_language, tenant.language)
-    values = customer_values(tenant, customer) | await _subject_values(uow, follow_up)
+    values = customer_values(tenant, customer) | await _subject_values(uow, follow_up, language)
     text = follow_up.text
     template_name = follow_up.template
     if rule := tenant.follow_ups.get(follow_up.kind):
@@ -101,12 +103,14 @@ def _allows_marketing(customer: Customer, follow_up: FollowUp) -> bool:
     )
 
 
-async def _subject_values(uow: UnitOfWork, follow_up: FollowUp) -> dict[str, str | None]:
+async def _subject_values(
+    uow: UnitOfWork, follow_up: FollowUp, language: str
+) -> dict[str, str | None]:
     if follow_up.order_id is not None:
         order = await uow.orders.get(follow_up.order_id)
         is_basket = follow_up.kind is FollowUpKind.ABANDONED_BASKET
         lines = await _lines_in_stock(uow, order) if is_basket else order.lines
-        items = "\n".join(f"{line.quantity} × {line.label}" for line in lines)
+        items = "\n".join(line_text(line, language) for line in lines)
         return {"number": order.number, "items": items}
     if follow_up.product_id is not None:
         product = await uow.products.get(follow_up.product_id)
@@ -149,7 +153,7 @@ class FollowUpDispatcher:
 
         Raises:
             ClaimLost: another worker took over the task.
-            Postpone: the follow-up waits for the review of a restore.
+            Postpone: the follow-up waits for the review of a restore, or for missed messages.
         """
         async with self.uow(claim.tenant_id) as uow:
             found = await _lock_if_open(uow, claim)
@@ -196,6 +200,8 @@ async def _advance(uow: UnitOfWork, conversation: Conversation, follow_up: Follo
         follow_up.skip(SkipReason.TOO_LATE, at=at)
     elif (earliest := await _earliest_time(uow, tenant, follow_up, at)) > at:
         follow_up.postpone(earliest, at=at)
+    elif await _may_have_missed_reply(uow, conversation):
+        raise Postpone(NUMBER_RECHECK_DELAY)
     else:
         try:
             await queue_follow_up(uow, conversation, follow_up, at=at)
@@ -203,6 +209,11 @@ async def _advance(uow: UnitOfWork, conversation: Conversation, follow_up: Follo
             follow_up.skip(SkipReason.WINDOW_CLOSED, at=at)
         except NothingInStock:
             follow_up.skip(SkipReason.SOLD_OUT, at=at)
+
+
+async def _may_have_missed_reply(uow: UnitOfWork, conversation: Conversation) -> bool:
+    channel = await uow.channels.get(conversation.channel_id)
+    return channel.heard_until is not None
 
 
 async def _awaits_review(uow: UnitOfWork, tenant: Tenant, follow_up: FollowUp) -> bool:

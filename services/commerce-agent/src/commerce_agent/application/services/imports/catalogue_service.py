@@ -17,7 +17,13 @@ from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.imports.catalogue_prices import PriceRules
 from commerce_agent.application.services.imports.catalogue_writer import CatalogueWriter
-from commerce_agent.application.services.imports.fields import PRODUCT_FIELDS, Field
+from commerce_agent.application.services.imports.fields import (
+    PRODUCT_FIELDS,
+    UNIT_FIELDS,
+    Field,
+    exported_variants,
+)
+from commerce_agent.application.services.imports.layouts import UNIT_PRICE
 from commerce_agent.application.services.imports.options import (
     ImportOptions,
     ListKind,
@@ -25,8 +31,16 @@ from commerce_agent.application.services.imports.options import (
 )
 from commerce_agent.application.services.imports.repairs.consent import Repairs
 from commerce_agent.application.services.imports.report import ColumnRead, Warnings
-from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
+from commerce_agent.application.services.imports.runner import (
+    SAMPLE_ROWS,
+    TEXT_SAMPLE_ROWS,
+    ImportReport,
+    SheetImport,
+)
+from commerce_agent.application.services.imports.table import PLAIN_TEXT
 from commerce_agent.application.services.imports.undo import NothingToUndo, UndoReport, undo_batch
+from commerce_agent.application.services.imports.units.counting import CountingRules
+from commerce_agent.domain.services.imports.readiness import ReadinessCount
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId, new_id
 
@@ -65,6 +79,12 @@ class CatalogueSheets:
         warnings = Warnings()
         key = import_id or new_id()
         repairs = Repairs(request.options.repairs)
+        readiness = ReadinessCount()
+        counting = CountingRules(
+            suggests=request.suggests,
+            answer=request.options.counts_stock,
+            shop_counts=tenant.selling.counts_stock,
+        )
         async with self.files.parse(file, request) as sheet:
             # Exports up to release 0.3.0 have no time, and are known by their other columns.
             found = set(sheet.columns)
@@ -75,7 +95,7 @@ class CatalogueSheets:
                 today=today,
                 repairs=repairs,
                 warnings=warnings,
-                has_prices="price" in found,
+                has_prices=bool(found & {"price", UNIT_PRICE}),
                 states_on_sale=is_export or has_own_header,
             )
             writer = partial(
@@ -84,6 +104,9 @@ class CatalogueSheets:
                 import_id=key,
                 is_export=is_export,
                 prices=prices,
+                counting=counting,
+                renames=all(column.field != "name" for column in sheet.report.suggestions),
+                readiness=readiness,
             )
             report = await self.imports.run(
                 tenant_id,
@@ -92,12 +115,14 @@ class CatalogueSheets:
                 dry_run=dry_run,
                 all_or_nothing=all_or_nothing,
                 show=show,
+                sample_rows=TEXT_SAMPLE_ROWS if sheet.report.layout == PLAIN_TEXT else SAMPLE_ROWS,
             )
         if report.applied:
             async with self.imports.uow(tenant_id) as uow:
                 await uow.import_changes.forget_others(key, only_earlier=True)
                 await uow.commit()
         report.describe(sheet.report)
+        report.readiness = readiness.summary()
         # the parser's low prices include the writer's
         named = {each.code for each in report.warnings} & {"low_price"}
         report.warnings += [each for each in warnings.summary() if each.code not in named]
@@ -130,13 +155,18 @@ class CatalogueSheets:
                 await uow.commit()
         return report
 
-    def export_file(
+    async def export_file(
         self, tenant_id: TenantId, form: SheetFormat, *, with_cost: bool = False
     ) -> AsyncIterator[bytes]:
         """Export the whole catalogue in a form that `import_file` can import."""
-        fields = [each for each in PRODUCT_FIELDS if with_cost or each.name != "cost"]
-        names = [each.name for each in fields]
-        return self.files.write(form, names, self._pages(tenant_id, fields))
+        left_out = {"options"} if with_cost else {"options", "cost"}
+        if not await self.products.has_units_or_uncounted(tenant_id):
+            left_out |= UNIT_FIELDS
+
+        fields = [column for column in PRODUCT_FIELDS if column.name not in left_out]
+        names = [column.name for column in fields]
+        async for part in self.files.write(form, names, self._pages(tenant_id, fields)):
+            yield part
 
     async def _pages(self, tenant_id: TenantId, fields: Sequence[Field]) -> RowBatches:
         cursor = None
@@ -149,7 +179,7 @@ class CatalogueSheets:
             yield [
                 [each.export(product, variant) if each.export else now for each in fields]
                 for product in filter(None, map(found.get, ids))
-                for variant in product.variants
+                for variant in exported_variants(product)
             ]
             cursor = page.next_cursor
             if cursor is None:

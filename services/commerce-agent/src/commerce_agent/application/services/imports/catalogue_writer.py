@@ -12,31 +12,49 @@ from commerce_agent.application.services.imports.catalogue_prices import PriceRu
 from commerce_agent.application.services.imports.field_names import Columns, MissingCell
 from commerce_agent.application.services.imports.fields import PRODUCT_FIELDS
 from commerce_agent.application.services.imports.layouts import PRODUCTS
+from commerce_agent.application.services.imports.options import Repair
 from commerce_agent.application.services.imports.product_index import (
     ProductIndex,
     require_own_place,
-    require_same_axes,
     spellings,
 )
 from commerce_agent.application.services.imports.products import (
     ALL_ATTRIBUTES,
     GENERATED_SKU,
+    IMPLIES_NO_STOCK,
     SPARE_SKU,
     SPLITS_VARIANT,
     UNPRICED,
 )
 from commerce_agent.application.services.imports.report import RowError, Warnings
+from commerce_agent.application.services.imports.row_values import (
+    fit_to_product,
+    put_on_sale,
+    require_fit,
+    variant_draft,
+    variant_of,
+    with_stored_values,
+)
 from commerce_agent.application.services.imports.runner import RowOutcome, RowOutcomes
+from commerce_agent.application.services.imports.units.counting import CountingRules
+from commerce_agent.application.services.imports.units.steps import (
+    in_steps,
+    known_unit,
+    new_unit,
+    read_pack,
+    rounded_down,
+    with_whole_prices,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.catalogue.errors import StockBelowReserved
-from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
+from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.product import Product, ProductDraft
 from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
-from commerce_agent.domain.services.imports.axes import merge_axes, spell_as_axes
 from commerce_agent.domain.services.imports.changes import ProductChange, snapshot
 from commerce_agent.domain.services.imports.exported_stock import StaleCount, stale_count
-from commerce_agent.domain.value_objects.catalogue.axes import validate_axes
-from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause
+from commerce_agent.domain.services.imports.readiness import ReadinessCount
+from commerce_agent.domain.services.imports.unit_cells import takes_fractions
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId
 from shared.kernel.errors import Conflict, Detail, DomainError
 from shared.kernel.ids import TenantId, new_id
@@ -44,7 +62,7 @@ from shared.media.shop import may_choose
 
 COLUMNS: Final = Columns.of(PRODUCTS, *(each.name for each in PRODUCT_FIELDS))
 _PRODUCT_FIELDS: Final = frozenset(each.name for each in PRODUCT_FIELDS if each.of_product)
-_FLAGS: Final = (GENERATED_SKU, ALL_ATTRIBUTES, SPLITS_VARIANT, UNPRICED)
+_FLAGS: Final = (GENERATED_SKU, ALL_ATTRIBUTES, SPLITS_VARIANT, UNPRICED, IMPLIES_NO_STOCK)
 _UNEXPORTED: Final = (SPARE_SKU, "sale_price", "sale_first_day", "sale_last_day")
 """Cells that only the pipeline writes, so that they need no parser."""
 _PRICE_WARNINGS: Final = {
@@ -59,6 +77,12 @@ _WARNINGS: Final = {
     "no_stock": "new products have no stock, so customers are told that they are sold out",
     "stock_not_tracked": "the file says that this stock is not counted, so it never sells out",
     "stock_not_imported": "a variant that is made to order has no count, so its stock was not read",
+    "not_counted": "this stock is not counted, so the product can be ordered until marked sold out",
+    "count_not_imported": "this variant's stock is not counted, so its figure was not read",
+    "pack_stock_not_imported": "a pack shares its content's stock and cost, so these were not read",
+    "sold_whole": "a variant by the kilo or metre is sold whole: it is not new, or no part of it"
+    " has a whole price",
+    "unnamed_variant_kept": "the product's variant without a name stays on sale at its own price",
     "stock_kept": "the stock has moved since this export, so an unchanged count was not read",
     "stock_moved": "the stock has moved since this export, and an edited count replaces it",
     "undated_export": "this export does not say when it was made, so the stock is set as written",
@@ -88,10 +112,16 @@ class CatalogueWriter:
     """The file is our own export, whose counts may be older than the last sale."""
     prices: PriceRules | None = field(default=None, kw_only=True)
     """Without them, prices are stored as written and sale prices are left out."""
+    counting: CountingRules = field(default_factory=CountingRules, kw_only=True)
+    renames: bool = field(default=True, kw_only=True)
+    """False if the column of names is only suggested: a known SKU then keeps its name."""
+    readiness: ReadinessCount = field(default_factory=ReadinessCount, kw_only=True)
     _seen: dict[str, int] = field(default_factory=dict)
     """The number of the first row that had each SKU."""
     _speakers: dict[ProductId, int] = field(default_factory=dict)
     """The number of the row that sets each product's own fields."""
+    _unsaved: dict[str, Product] = field(default_factory=dict, init=False)
+    """By SKU, the products of a preview's last batch, whose packs may be in the next."""
 
     async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> RowOutcomes:
         outcomes: dict[int, RowOutcome | Sequence[RowError]] = {}
@@ -102,9 +132,9 @@ class CatalogueWriter:
             if isinstance(parsed, dict):
                 parsed |= {flag: flag in row.cells for flag in _FLAGS}
                 parsed |= {name: row.cells[name] for name in _UNEXPORTED if name in row.cells}
-                parsed_rows[row.number] = parsed
+                parsed_rows[row.key] = parsed | {"row": row.number}
             else:
-                outcomes[row.number] = parsed
+                outcomes[row.key] = parsed
         uow.products.explain_stock(StockCause(MovementKind.IMPORTED))
         index = ProductIndex(
             await uow.products.find_listed(
@@ -120,15 +150,34 @@ class CatalogueWriter:
         if self.is_export:
             await self._keep_later_sales(uow, index, parsed_rows)
         before = {each.id: snapshot(each) for each in index.products()} if lock else {}
-        for number, values in parsed_rows.items():
-            try:
-                outcomes[number] = self._apply_row(uow, index, number, values)
-            except DomainError as error:
-                outcomes[number] = [RowError.of(number, error)]
-            await asyncio.sleep(0)  # webhooks share this event loop
+        outcomes |= await self._apply_rows(uow, index, parsed_rows)
+        self._unsaved = {} if lock else index.by_sku
         if lock:
             changes = (ProductChange.since(before.get(p.id, {}), p) for p in index.products())
             await uow.import_changes.add(self.import_id, [each for each in changes if each.after])
+        return outcomes
+
+    async def _apply_rows(
+        self, uow: UnitOfWork, index: ProductIndex, rows: Mapping[int, dict[str, Any]]
+    ) -> RowOutcomes:
+        for values in rows.values():
+            base_sku = values.get("pack_sku", "")
+            if base_sku in self._unsaved and base_sku not in index.by_sku:
+                index.put(self._unsaved[base_sku])
+
+        outcomes: dict[int, RowOutcome | Sequence[RowError]] = {}
+        written = set()
+        for key, values in rows.items():
+            try:
+                identified = self._identify(index, values["row"], values)
+                outcomes[key] = self._apply_row(uow, index, values["row"], identified)
+                written.add(identified["sku"])
+            except DomainError as error:
+                outcomes[key] = [RowError.of(values["row"], error)]
+            await asyncio.sleep(0)  # webhooks share this event loop
+
+        for product in {index.by_sku[sku] for sku in written}:
+            self.readiness.add(product, written)
         return outcomes
 
     async def _keep_later_sales(
@@ -138,23 +187,27 @@ class CatalogueWriter:
         differing = {}
         for number, values in rows.items():
             if "on_hand" in values and (product := index.by_sku.get(values.get("sku", ""))):
-                variant = _variant_of(product, values["sku"])
-                if variant.track_stock and variant.on_hand != values["on_hand"]:
+                variant = variant_of(product, values["sku"])
+                if (
+                    variant.has_own_count
+                    and variant.unit.to_units(variant.on_hand) != values["on_hand"]
+                ):
                     differing[number] = variant
         ledgers = await uow.import_changes.stock_moves([each.id for each in differing.values()])
         for number, variant in differing.items():
             values = rows[number]
             ledger = ledgers.get(variant.id, [])
-            count = values["on_hand"]
+            count = values["on_hand"] * variant.unit.steps
             exported_at = values.get("exported_at")
             if stale := stale_count(count, exported_at, variant.on_hand, ledger, self.at):
-                self.warnings.add(stale.value, _WARNINGS[stale], number)
+                self.warnings.add(stale.value, _WARNINGS[stale], values["row"])
             if stale is StaleCount.UNCHANGED:
                 del values["on_hand"]
 
-    def _apply_row(
-        self, uow: UnitOfWork, index: ProductIndex, number: int, values: Mapping[str, Any]
-    ) -> RowOutcome:
+    def _identify(
+        self, index: ProductIndex, number: int, values: Mapping[str, Any]
+    ) -> Mapping[str, Any]:
+        """Return the values with the SKU of the variant that the row means."""
         if "sku" not in values:
             raise MissingCell("every row needs a SKU", field="sku")
         if values[GENERATED_SKU]:
@@ -168,23 +221,49 @@ class CatalogueWriter:
                 Detail("this %(column)s already appears in row %(row)s", column=column, row=first),
                 field=column.lower(),
             )
+        return values
+
+    def _apply_row(
+        self, uow: UnitOfWork, index: ProductIndex, number: int, values: Mapping[str, Any]
+    ) -> RowOutcome:
         product = index.by_sku.get(values["sku"])
         values = self._without_foreign_images(values, product, number)
-        old = _variant_of(product, values["sku"]) if product else None
+        old = with_whole_prices(variant_of(product, values["sku"])) if product else None
         if self.prices:
             was_on_sale = bool(product and product.active and old and old.active)
             values = self.prices.apply(number, values, old, was_on_sale=was_on_sale)
-        if product is None:
+        if product is None or old is None:
             self._add(uow, index, number, values)
-            self._warn(number, values, None)
+            self._warn(number, values, None, variant_of(index.by_sku[values["sku"]], values["sku"]))
             return RowOutcome.CREATED
-        if values[GENERATED_SKU]:  # found by its name, perhaps in another case
+
+        if values[GENERATED_SKU] or not self.renames:  # a name may be found in another case
             values = {**values, "name": product.name}
         before = _state(product)
-        self._change(product, number, _fitted(values, product, old))
-        self._warn(number, values, old)
+        self._change(product, number, self._to_store(values, product, old))
+        self._warn(number, values, old, product.variant(old.id))
         index.put(product)
         return RowOutcome.UNCHANGED if _state(product) == before else RowOutcome.UPDATED
+
+    def _to_store(
+        self, values: Mapping[str, Any], product: Product | None, old: Variant | None
+    ) -> Mapping[str, Any]:
+        """Convert a row to its variant's steps, without the figures that it cannot have."""
+        pack = read_pack(values, product, old)
+        mode = self.counting.mode(values, old, is_export=self.is_export)
+        stored = {**fit_to_product(values, product, old), "pack": pack, "stock_mode": mode}
+        if pack or mode is not StockMode.COUNTED:
+            stored.pop("on_hand", None)
+        if pack:
+            stored.pop("cost", None)
+
+        unit = known_unit(stored, old) if old else new_unit(stored, product)
+        stock = stored.get("on_hand", 0)
+        rounded = rounded_down(stock, unit)
+        repairs = self.prices.repairs if self.prices and rounded != stock else None
+        if repairs and repairs.ask(Repair.STOCK_FRACTION, values["row"], stock, rounded):
+            stored["on_hand"] = rounded
+        return in_steps(stored, unit)
 
     def _without_foreign_images(
         self, values: Mapping[str, Any], product: Product | None, number: int
@@ -206,7 +285,7 @@ class CatalogueWriter:
                 detail = "a new SKU needs a name" if needed == "name" else "a new SKU needs a price"
                 raise MissingCell(detail, field=needed)
         product = index.named(values["name"])
-        values = _fitted(values, product, None)
+        values = self._to_store(values, product, None)
         candidate = self._validate(values)
         if product is None:
             product = candidate
@@ -214,15 +293,27 @@ class CatalogueWriter:
             self._speakers[candidate.id] = number
         else:
             require_own_place(product, values, listed=self._seen)
-            product.add_variant(_variant(values), at=self.at)
+            require_fit(product, candidate.variants[0], values)
+            product.add_variant(replace(variant_draft(values), pack=values["pack"]), at=self.at)
             self._change(product, number, {**values, "name": product.name})
+            self._warn_of_unnamed_variant(product, number)
         index.put(product)
 
+    def _warn_of_unnamed_variant(self, product: Product, number: int) -> None:
+        """Warn if a dish gets sizes, and its one old price stays on sale beside them."""
+        unnamed = {
+            variant.sku for variant in product.variants if variant.active and not variant.name
+        }
+        if self.counting.suggests and any(sku not in self._seen for sku in unnamed):
+            self.warnings.add("unnamed_variant_kept", _WARNINGS["unnamed_variant_kept"], number)
+
     def _change(self, product: Product, number: int, values: Mapping[str, Any]) -> None:
-        variant = _variant_of(product, values["sku"])
+        variant = variant_of(product, values["sku"])
         if self._speakers.setdefault(product.id, number) != number:
             values = {name: value for name, value in values.items() if name not in _PRODUCT_FIELDS}
-        self._validate(_merged(product, variant, values))  # validate before changing anything
+        # validate before changing anything
+        candidate = self._validate(with_stored_values(product, variant, values))
+        require_fit(product, candidate.variants[0], values)
         on_hand = values.get("on_hand", variant.on_hand)
         if on_hand < variant.reserved:
             raise StockBelowReserved(sku=variant.sku, reserved=variant.reserved, wanted=on_hand)
@@ -231,7 +322,8 @@ class CatalogueWriter:
             name=values.get("variant"),
             attributes=values.get("attributes"),
             weight_grams=values.get("weight_grams"),
-            track_stock=values.get("track_stock"),
+            stock_mode=None if variant.pack else values["stock_mode"],
+            unit_name=values["unit"].name,
             cost=values.get("cost", ...),
             at=self.at,
         )
@@ -253,20 +345,32 @@ class CatalogueWriter:
         if "images" in values:
             product.set_images(values["images"], at=self.at)
         if "on_sale" in values:
-            _put_on_sale(product, variant, on_sale=values["on_sale"], at=self.at)
+            put_on_sale(product, variant, on_sale=values["on_sale"], at=self.at)
+        if "options" in values:
+            product.set_option_groups(values["options"], at=self.at)
 
-    def _warn(self, number: int, values: Mapping[str, Any], old: Variant | None) -> None:
+    def _warn(
+        self, number: int, values: Mapping[str, Any], old: Variant | None, new: Variant
+    ) -> None:
         """Warn about a row that was applied to the variant ``old``, or created one."""
         was_tracked = old is None or old.track_stock
-        is_tracked = values.get("track_stock", was_tracked)
+        mode = None if new.pack else new.stock_mode
+        has_stock = bool(values.get("on_hand"))
+        # a 0 may mean sold out, unless she has chosen not to count this list
+        has_zero = values.get("on_hand") == 0 and self.counting.answer is None
+        is_measured = "step" not in values and takes_fractions(values.get("unit", ""))
         warning = "price" in values and price_warning(values["price"], old.price if old else None)
         if warning is PriceWarning.ZERO and not values.get("on_sale", old is None or old.active):
             warning = None
         codes = {
             **{code: warning is each for each, code in _PRICE_WARNINGS.items()},
-            "no_stock": old is None and is_tracked and "on_hand" not in values,
-            "stock_not_tracked": was_tracked and not is_tracked,
-            "stock_not_imported": not is_tracked and bool(values.get("on_hand")),
+            "no_stock": old is None and mode is StockMode.COUNTED and "on_hand" not in values,
+            "stock_not_tracked": was_tracked and mode is StockMode.MADE_TO_ORDER,
+            "stock_not_imported": has_stock and mode is StockMode.MADE_TO_ORDER,
+            "not_counted": was_tracked and mode is StockMode.NOT_COUNTED,
+            "count_not_imported": (has_stock or has_zero) and mode is StockMode.NOT_COUNTED,
+            "pack_stock_not_imported": mode is None and (has_stock or "cost" in values),
+            "sold_whole": is_measured and not new.unit.is_divisible,
         }
         for code in (code for code, applies in codes.items() if applies):
             self.warnings.add(code, _WARNINGS[code], number)
@@ -278,87 +382,16 @@ class CatalogueWriter:
             category=values.get("category", ""),
             description=values.get("description", ""),
             images=values.get("images", ()),
-            variants=[_variant(values)],
+            variants=[variant_draft(values)],
             axes=[replace(axis, images={}) for axis in values.get("axes", ())],
+            option_groups=values.get("options", ()),
             lead_days=values.get("lead_days", 0),
             min_quantity=values.get("min_quantity", 1),
         )
         return Product.create(draft, tenant_id=self.tenant_id, currency=self.currency, at=self.at)
 
 
-def _variant_of(product: Product, sku: str) -> Variant:
-    return next(each for each in product.variants if each.sku == sku)
-
-
-def _fitted(
-    values: Mapping[str, Any], product: Product | None, variant: Variant | None
-) -> Mapping[str, Any]:
-    """Merge a row's attributes and axes with the stored ones, and drop an untracked count."""
-    fitted = dict(values)
-    axes = product.axes if product else ()
-    if "axes" in values:
-        if product:
-            require_same_axes(product, values["axes"])
-        merged = merge_axes(axes, values["axes"])
-        axes = fitted["axes"] = validate_axes(merged, product.images if product else ())
-    if "attributes" in values:
-        kept = variant.attributes if variant and not values[ALL_ATTRIBUTES] else {}
-        fitted["attributes"] = {**kept, **spell_as_axes(values["attributes"], axes)}
-        if _is_named_by_columns(values):
-            columns = spell_as_axes(dict.fromkeys(values["axes"], ""), axes)
-            names = dict.fromkeys((*(axis.name for axis in axes), *columns))
-            fitted["variant"] = " / ".join(filter(None, map(fitted["attributes"].get, names)))
-    if not values.get("track_stock", variant is None or variant.track_stock):
-        fitted.pop("on_hand", None)
-    return fitted
-
-
-def _is_named_by_columns(values: Mapping[str, Any]) -> bool:
-    """Check whether the row's variant name only joins its cells, which may not be all axes."""
-    cells = [value for column in values.get("axes", {}).values() for value in column]
-    return not values[ALL_ATTRIBUTES] and values.get("variant") == " / ".join(cells)
-
-
-def _variant(values: Mapping[str, Any]) -> VariantDraft:
-    return VariantDraft(
-        sku=values["sku"],
-        price=values["price"],
-        name=values.get("variant", ""),
-        on_hand=values.get("on_hand", 0),
-        attributes=values.get("attributes", {}),
-        active=values.get("on_sale", True),
-        weight_grams=values.get("weight_grams", 0),
-        track_stock=values.get("track_stock", True),
-        cost=values.get("cost"),
-        sale=values.get("sale"),
-    )
-
-
-def _merged(product: Product, variant: Variant, values: Mapping[str, Any]) -> Mapping[str, Any]:
-    return {
-        "name": product.name,
-        "category": product.category,
-        "description": product.description,
-        "variant": variant.name,
-        "price": variant.price,
-        "on_hand": variant.on_hand,
-        "attributes": variant.attributes,
-        **values,
-    }
-
-
-def _put_on_sale(product: Product, variant: Variant, *, on_sale: bool, at: datetime) -> None:
-    """Set whether a variant is on sale. Restoring a retired product restores only this variant."""
-    if on_sale is (product.active and variant.active):
-        return
-    if on_sale and not product.active:
-        for other in product.variants:
-            product.change_variant(other.id, active=False, at=at)
-        product.restore(at=at)
-    product.change_variant(variant.id, active=on_sale, at=at)
-
-
 def _state(product: Product) -> tuple[object, ...]:
     described = (product.name, product.category, product.description, product.images)
-    terms = (product.axes, product.lead_days, product.min_quantity)
+    terms = (product.axes, product.lead_days, product.min_quantity, product.option_groups)
     return (*described, *terms, product.active, product.variants)

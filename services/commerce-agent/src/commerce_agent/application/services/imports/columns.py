@@ -7,12 +7,14 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Final
 
+from commerce_agent.application.services.imports.fields import UNIT_FIELDS
 from commerce_agent.application.services.imports.layouts import (
     AXIS,
     GENERIC,
     OTHER_PRICE,
     PRODUCTS,
     PROGRAMS,
+    UNIT_PRICE,
     Layout,
     split_aliases,
 )
@@ -20,7 +22,7 @@ from commerce_agent.application.services.imports.options import IGNORE, ListKind
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.domain.services.imports.cells import bare_number
 
-JOINED: Final = frozenset({"variant", AXIS, "attributes", "text"})
+JOINED: Final = frozenset({"variant", AXIS, "attributes", "text", UNIT_PRICE})
 """Fields that join all of their columns, and that a caller may map several columns to."""
 _NUMERIC: Final = frozenset({"price", OTHER_PRICE, "sale_price", "cost", "on_hand"})
 _SALE: Final = frozenset({"sale_price", "sale_first_day", "sale_last_day"})
@@ -49,6 +51,7 @@ _ABBREVIATIONS: Final = {
 }  # fmt: skip
 _EXPLICIT: Final = -1
 _UNKNOWN: Final = "no field has this name"
+_IGNORED: Final = "ignored as requested"
 _NO_HEADER: Final = "it has no header"
 
 
@@ -66,6 +69,8 @@ class Column:
     """The reason for which it is not read."""
     is_axis: bool = False
     """It is a variant column whose header names an attribute."""
+    is_suggested: bool = False
+    """Its field was chosen by its cells. Without a field, another column was preferred."""
 
     @property
     def name(self) -> str:
@@ -81,6 +86,10 @@ class Column:
     def is_unread(self) -> bool:
         """Whether its header means nothing to the import, and the caller has not left it out."""
         return not self.field and self.reason in (_UNKNOWN, _NO_HEADER)
+
+    @property
+    def is_ignored(self) -> bool:
+        return self.reason == _IGNORED
 
     def matches_key(self, header: str) -> bool:
         """Check whether the key of a column mapping refers to this column."""
@@ -101,6 +110,8 @@ def detect_layout(titles: Sequence[str], kind: ListKind) -> Layout:
 def match_columns(titles: Sequence[str], layout: Layout, request: ParseRequest) -> list[Column]:
     """Give each column its field. Several columns may still claim the same one."""
     columns = [_detect(Column(index, title), layout, request) for index, title in enumerate(titles)]
+    if not request.options.accepts_suggestions:
+        columns = _without_opt_in_fields(columns)
     halves = {
         column.index: field
         for field, keys in _OPTION_HALVES.items()
@@ -128,6 +139,19 @@ def is_header_of(text: str, column: Column, layout: Layout) -> bool:
     """Check whether a cell names its column's field again, as a second header row does."""
     aliases = _aliases(layout, *GENERIC.values())
     return aliases.get(_key(_BRACKETS.sub("", text)), ("", 0))[0] == column.field
+
+
+def header_words(title: str) -> list[str]:
+    """Split a header such as ``hrgJual_2`` into words, without abbreviations."""
+    spaced = re.sub(r"(?<=[a-z])(?=[A-Z])", " ", unicodedata.normalize("NFKC", title))
+    return [_spelled_out(word) for word in re.findall(r"[^\W\d_]+|\d+", spaced.casefold())]
+
+
+def qualifiers(title: str, currency: str) -> set[str]:
+    """Return a header's words that make it another figure than the usual price or stock."""
+    words = (bare_number(word, currency) for word in header_words(title))
+    signs = re.sub(r"\w", "", bare_number(title, currency))
+    return set(_CHANGES_MEANING.findall(" ".join((*words, signs))))
 
 
 def choose_columns(
@@ -160,12 +184,22 @@ def _as_requested(column: Column, request: ParseRequest) -> Column:
         if not column.matches_key(header):
             continue
         if field == IGNORE:
-            return replace(column, field="", reason="ignored as requested")
+            return replace(column, field="", reason=_IGNORED)
         if field == "variant" and column.title:
             is_known = column.field == "variant" or column.field.startswith("option")
             return replace(column, field=column.field if is_known else AXIS, rank=_EXPLICIT)
         return replace(column, field=field, rank=_EXPLICIT)
     return column
+
+
+def _without_opt_in_fields(columns: Sequence[Column]) -> list[Column]:
+    """Leave units and options unread, as programs expect, except in our own export."""
+    is_export = {column.field for column in columns} >= UNIT_FIELDS
+    unread = () if is_export else (*UNIT_FIELDS, "options")
+    return [
+        Column(column.index, column.title) if column.field in unread else column
+        for column in columns
+    ]
 
 
 def _without_sale(column: Column) -> Column:
@@ -185,8 +219,7 @@ def _detect(column: Column, layout: Layout, request: ParseRequest) -> Column:
     short = bare_number(_BRACKETS.sub(" ", title).replace("_", " "), request.currency)
     short = re.sub(r"[ /]+(?:pcs|unit)$", "", short, flags=re.IGNORECASE)
     bare = _SUFFIX.sub("", short) if request.kind is ListKind.PRODUCTS else short
-    for abbreviation, word in _ABBREVIATIONS.items():
-        bare = re.sub(abbreviation, word, _key(bare))
+    bare = _spelled_out(_key(bare))
     for cuts, key in enumerate(map(_key, (title, short, bare))):
         found = aliases.get(key) or next(
             (
@@ -207,6 +240,12 @@ def _detect(column: Column, layout: Layout, request: ParseRequest) -> Column:
             return replace(column, reason=f"the words in brackets suggest it is not the {field}")
         return replace(column, field=field, rank=3 * rank + cuts)
     return column
+
+
+def _spelled_out(key: str) -> str:
+    for abbreviation, word in _ABBREVIATIONS.items():
+        key = re.sub(abbreviation, word, key)
+    return key
 
 
 def _is_qualified(title: str, currency: str) -> bool:

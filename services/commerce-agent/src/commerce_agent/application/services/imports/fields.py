@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import KW_ONLY, dataclass
 from datetime import datetime
+from decimal import Decimal
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
@@ -17,8 +18,10 @@ from commerce_agent.domain.services.imports.cells import (
     read_count,
     read_json_object,
     read_money,
+    read_quantity,
     read_text,
 )
+from commerce_agent.domain.services.imports.unit_cells import read_option_groups, read_steps
 from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from commerce_agent.domain.value_objects.text import tidy_line
@@ -44,10 +47,11 @@ class Field:
 
     @property
     def is_number(self) -> bool:
-        return self.parse in (read_money, read_count)
+        return self.parse in (read_money, read_count, read_quantity)
 
     def reader(self, currency: str = "") -> Callable[[Cell], Any]:
-        return partial(read_money, currency=currency) if self.parse is read_money else self.parse
+        has_money = self.parse in (read_money, read_option_groups)
+        return partial(self.parse, currency=currency) if has_money else self.parse
 
 
 def cell_text(cell: Cell) -> str:
@@ -73,9 +77,32 @@ def _axes(cell: Cell) -> dict[str, list[str]]:
     return parsed
 
 
+def exported_variants(product: "Product") -> "list[Variant]":
+    """List the packs last, because an import needs the variant that each holds first."""
+    return sorted(product.variants, key=lambda variant: variant.pack is not None)
+
+
 def _exported_axes(product: "Product", variant: "Variant") -> str:
-    is_first = variant is product.variants[0]
+    is_first = variant is exported_variants(product)[0]
     return as_json({axis.name: axis.values for axis in product.axes if is_first})
+
+
+def _exported_stock(_: "Product", variant: "Variant") -> Decimal | int | str:
+    if not variant.has_own_count:
+        return ""
+    return variant.unit.to_units(variant.on_hand) if variant.unit.is_divisible else variant.on_hand
+
+
+def _exported_cost(_: "Product", variant: "Variant") -> Decimal | int | str:
+    if variant.pack or variant.cost is None:
+        return ""
+    return in_major_units(variant.unit.whole_price(variant.cost))
+
+
+def _exported_pack_count(product: "Product", variant: "Variant") -> Decimal | str:
+    if variant.pack is None:
+        return ""
+    return product.base_of(variant).unit.to_units(variant.pack.count)
 
 
 def _moment(cell: Cell) -> datetime | None:
@@ -105,13 +132,13 @@ PRODUCT_FIELDS: Final = (
     Field("description", cell_text, lambda p, v: p.description, of_product=True,
           headers="description, deskripsi, deskripsi produk, deskripsi barang, "
           "product description, item description, keterangan, ket"),
-    Field("price", read_money, lambda p, v: in_major_units(v.price),
+    Field("price", read_money, lambda p, v: in_major_units(v.unit.whole_price(v.price)),
           headers="harga jual, harga jual satuan, harga jual barang, harga jual produk, "
           "selling price, sell price, jual, price, harga, unit price, harga satuan, harga produk, "
           "harga barang, harga menu, harga eceran, harga ecer, retail price, regular price, "
           "harga normal, product price, item price, harga per pcs, harga per unit, "
           "harga per porsi, sales price, sale price, harga ritel, harga saat ini, current price"),
-    Field("on_hand", read_count, lambda p, v: v.on_hand if v.track_stock else "",
+    Field("on_hand", read_quantity, _exported_stock,
           headers="on hand, stok akhir, sisa stok, stok sisa, stok saat ini, stok tersedia, "
           "current stock, stock, stok, jumlah stok, stok barang, stok produk, total stok, "
           "stock quantity, stock qty, qty stok, qty barang, stock on hand, quantity on hand, "
@@ -124,7 +151,7 @@ PRODUCT_FIELDS: Final = (
           "image url, url gambar, link gambar, link foto, photo, picture"),
     Field("attributes", lambda cell: read_json_object(cell) or {},
           lambda p, v: as_json(v.attributes), headers="attributes, atribut"),
-    Field("weight_grams", read_count, lambda p, v: v.weight_grams or "",
+    Field("weight_grams", read_count, lambda p, v: v.weight_grams * v.unit.steps or "",
           headers="weight grams, berat gram, berat gr, berat kg, weight kg, berat, weight, "
           "berat produk, berat barang, shipping weight"),
     Field("track_stock", read_boolean, lambda p, v: v.track_stock,
@@ -138,13 +165,25 @@ PRODUCT_FIELDS: Final = (
           headers="min quantity, minimum quantity, minimum order, min order, minimal order, "
           "minimum pemesanan, minimal pemesanan, minimum pembelian, minimal pembelian"),
     Field("axes", _axes, _exported_axes, headers="axes, susunan varian"),
-    Field("cost", read_money, lambda p, v: "" if v.cost is None else in_major_units(v.cost),
+    Field("cost", read_money, _exported_cost,
           headers="cost, harga modal, modal, hpp, harga pokok, harga pokok penjualan, harga beli, "
           "harga beli satuan, harga modal satuan, harga beli barang, harga beli produk, beli, "
           "cost price, unit cost, cost per item, cost amount, default unit cost, buy price, "
           "buying price, purchase price"),
+    Field("unit", _name, lambda p, v: v.unit.name, headers="unit, satuan"),
+    Field("step", read_steps, lambda p, v: v.unit.step if v.unit.name else "",
+          headers="step, kelipatan jual"),
+    Field("pack_sku", read_code, lambda p, v: v.pack.sku if v.pack else "",
+          headers="pack sku, sku isi kemasan"),
+    Field("pack_count", read_quantity, _exported_pack_count,
+          headers="pack count, jumlah isi kemasan"),
+    Field("not_counted", read_boolean, lambda p, v: v.not_counted,
+          headers="not counted, stok tidak dihitung"),
+    Field("options", read_option_groups, of_product=True, headers="options"),
     Field("exported_at", _moment, headers="exported at, waktu ekspor"),
 )  # fmt: skip
+UNIT_FIELDS: Final = frozenset({"unit", "step", "pack_sku", "pack_count", "not_counted"})
+"""An export has all of these if the shop uses one of them, and otherwise none."""
 
 CUSTOMER_FIELDS: Final = (
     Field("phone", lambda cell: parse_phone(read_code(cell)),

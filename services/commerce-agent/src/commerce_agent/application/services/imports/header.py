@@ -1,14 +1,14 @@
 """Find the header of a table below titles, empty rows and export details."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import islice, zip_longest
 from typing import Any, Final
 
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.columns import Column, detect_layout, match_columns
-from commerce_agent.application.services.imports.layouts import Layout
+from commerce_agent.application.services.imports.layouts import UNIT_PRICE, Layout
 from commerce_agent.application.services.imports.options import (
     BadImportOption,
     ListKind,
@@ -20,7 +20,7 @@ from shared.kernel.errors import Detail, Invalid
 
 MAX_ROWS_ABOVE_HEADER: Final = 50
 _REQUIRED: Final = {
-    ListKind.PRODUCTS: ({"sku"}, {"name", "price"}, {"parent_sku"}),
+    ListKind.PRODUCTS: ({"sku"}, {"name", "price"}, {"name", UNIT_PRICE}, {"parent_sku"}),
     ListKind.CUSTOMERS: ({"phone"},),
     ListKind.TRACKING: ({"number", "tracking"},),
     ListKind.STATEMENT: ({"date", "text", "amount"}, {"date", "text", "money_in", "money_out"}),
@@ -71,6 +71,15 @@ class Header:
     """It has the required fields and every column of the caller's mapping."""
     first_rows: Sequence[Record] = ()
 
+    @property
+    def is_certain(self) -> bool:
+        # one known word alone may be a label in a letterhead, such as "Telepon"
+        return self.is_complete and len(self.fields) > 1
+
+    def with_first_rows(self, records: Sequence[Record]) -> "Header":
+        below = (record for record in records if record.number > self.last_row)
+        return replace(self, first_rows=list(islice(below, _ROWS_SHOWN)))
+
     def first_cells(self, columns: Sequence[Column]) -> dict[str, list[str]]:
         """Return the cells below each column's name, by which a person can tell what it holds."""
         rows = [dict(enumerate(record.cells[:MAX_COLUMNS])) for record in self.first_rows]
@@ -92,19 +101,29 @@ class Header:
 
 def find_header(table: Table, request: ParseRequest) -> Header | None:
     """Return the first complete header, else the closest row; ``None`` for an empty table."""
-    records = list(islice(table.records(), MAX_ROWS_ABOVE_HEADER + 1))
     candidates = []
-    for record, below in zip_longest(records, records[1:]):
-        header = _header(record.number, record.number, _titles(record), request)
-        if below and (joined := _join(header, below)):
-            header = _header(record.number, below.number, joined, request)
-        below_it = (each for each in records if each.number > header.last_row)
-        header = replace(header, first_rows=list(islice(below_it, _ROWS_SHOWN)))
-        # one known word alone may be a label in a letterhead, such as "Telepon"
-        if header.is_complete and len(header.fields) > 1:
+    for header in possible_headers(table, request):
+        if header.is_certain:
             return header
         candidates.append(header)
     return max(candidates, key=_likelihood, default=None)
+
+
+def possible_headers(table: Table, request: ParseRequest) -> Iterator[Header]:
+    """Read each of a table's first rows as a header."""
+    records = list(islice(table.records(), MAX_ROWS_ABOVE_HEADER + 1))
+    for record, below in zip_longest(records, records[1:]):
+        header = read_header(record.number, record.number, _titles(record), request)
+        if below and (joined := _join(header, below, min_fields=1 if request.suggests else 2)):
+            header = read_header(record.number, below.number, joined, request)
+        yield header.with_first_rows(records)
+
+
+def has_needed_columns(columns: Sequence[Column], request: ParseRequest) -> bool:
+    """Check for the required fields, and for every column of the caller's mapping."""
+    fields = {column.field for column in columns if column.title or column.is_suggested}
+    has_required = any(fields >= required for required in _REQUIRED[request.kind])
+    return has_required and not _unmatched(columns, request)
 
 
 def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[str]) -> Invalid:
@@ -139,16 +158,14 @@ def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[s
     )
 
 
-def _header(row: int, last_row: int, titles: Sequence[str], request: ParseRequest) -> Header:
+def read_header(row: int, last_row: int, titles: Sequence[str], request: ParseRequest) -> Header:
     layout = detect_layout(titles, request.kind)
     columns = match_columns(titles, layout, request)
-    fields = {column.field for column in columns if column.title}
-    has_required = any(fields >= required for required in _REQUIRED[request.kind])
     figures = (c for c in columns if c.is_mapped and c.field in ("price", "phone", "tracking"))
     has_date = any(c.field == "date" and c.title.lstrip("'")[:1].isdigit() for c in columns)
     if has_date or any(_VALUE.fullmatch(column.title) for column in figures):
         last_row = row - 1
-    return Header(row, last_row, layout, columns, has_required and not _unmatched(columns, request))
+    return Header(row, last_row, layout, columns, has_needed_columns(columns, request))
 
 
 def _likelihood(header: Header) -> tuple[bool, int, int]:
@@ -172,12 +189,13 @@ def _shown(cell: object) -> str:
     return "" if cell is None else tidy_line(str(cell)[:200])
 
 
-def _join(header: Header, below: Record) -> list[str] | None:
+def _join(header: Header, below: Record, *, min_fields: int) -> list[str] | None:
     """Join a header of two rows, where "Harga" spans "Beli" and "Jual" in the row below."""
     pairs = list(zip_longest((c.title for c in header.columns), _titles(below), fillvalue=""))
     first_upper, first_lower = next((pair for pair in pairs if any(pair)), ("", ""))
     if (
-        len(header.fields) < 2
+        len(header.fields) < min_fields
+        or sum(bool(upper) for upper, _ in pairs) < 2
         or not first_upper
         or first_lower not in ("", first_upper)
         or not any(lower and not upper for upper, lower in pairs)

@@ -16,6 +16,8 @@ AXIS: Final = "axis"
 """A variant column whose header is the name of an attribute, such as "Warna"."""
 OTHER_PRICE: Final = "other_price"
 """The selling price on one sales channel, read where the main price is empty or 0."""
+UNIT_PRICE: Final = "unit_price"
+"""A price column whose header is its unit, such as "/Kg". It is mapped or suggested."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -73,6 +75,7 @@ PRODUCTS: Final = Layout(
         "promo berakhir, akhir promo, hari terakhir promo, special price to date, "
         "sale price dates to, sale price effective date",
         "made_to_order": "made to order, dibuat sesuai pesanan, pre order",
+        UNIT_PRICE: "",
     },
 )
 
@@ -315,4 +318,4 @@ PROGRAMS: Final = {
 
 def split_aliases(aliases: str) -> list[str]:
     """Split a layout's comma-separated list of aliases."""
-    return aliases.split(", ")
+    return aliases.split(", ") if aliases else []

@@ -1,6 +1,6 @@
 """Import options, which override what is otherwise detected from the file."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
@@ -68,6 +68,15 @@ class ImportOptions:
     """The repairs that the caller accepts."""
     detects_sale_prices: bool = True
     """If false, sale prices are read only if ``columns`` names their column."""
+    accepts_suggestions: bool = False
+    """For products: choose unknown columns by their cells, read units and plain text, and do not
+    count new variants that have no stock figure."""
+    counts_stock: bool | None = None
+    """With suggestions, the owner's answer to "Do you count stock?" for this file."""
+
+
+PRESELECTED: Final = ImportOptions(accepts_suggestions=True)
+"""The options with which the console first previews a catalogue."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +92,12 @@ class ParseRequest:
     """The shop's day, for dates that have no year."""
     password: str = field(default="", repr=False)
     """Opens a locked statement. It is never written to a file."""
+    account_numbers: Sequence[str] = ()
+    """The accounts to look for in a statement that has several."""
+
+    @property
+    def suggests(self) -> bool:
+        return self.kind is ListKind.PRODUCTS and self.options.accepts_suggestions
 
 
 def parse_mapping(pairs: Iterable[str]) -> dict[str, str]:

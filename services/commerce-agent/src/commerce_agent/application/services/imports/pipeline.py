@@ -3,7 +3,7 @@
 It touches no database. Its rows have the column names and plain values of our own export.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import islice, takewhile
 from typing import Final
 
@@ -15,7 +15,7 @@ from commerce_agent.application.services.imports.header import (
     explain_incomplete,
     find_header,
 )
-from commerce_agent.application.services.imports.layouts import GENERIC
+from commerce_agent.application.services.imports.layouts import GENERIC, UNIT_PRICE
 from commerce_agent.application.services.imports.options import (
     IGNORE,
     BadImportOption,
@@ -25,6 +25,7 @@ from commerce_agent.application.services.imports.options import (
 from commerce_agent.application.services.imports.products import ProductRows
 from commerce_agent.application.services.imports.repairs.consent import Repairs
 from commerce_agent.application.services.imports.report import (
+    EMPTY_COLUMN,
     ColumnRead,
     FileReport,
     NotRead,
@@ -32,9 +33,11 @@ from commerce_agent.application.services.imports.report import (
     Warnings,
 )
 from commerce_agent.application.services.imports.rows import Rows
+from commerce_agent.application.services.imports.suggestions.tables import suggest_table
 from commerce_agent.application.services.imports.table import MAX_CELL_LENGTH, Table
 from commerce_agent.application.services.imports.tracking_numbers import tracking_rows
-from commerce_agent.application.services.statements.reader import StatementReader
+from commerce_agent.application.services.statements.entries import Entries
+from commerce_agent.application.services.statements.reader import StatementReader, read_statement
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.errors import Detail
 
@@ -73,6 +76,8 @@ def parse_tables(
         has_images = has_images or "images" in row.cells
     if not count:
         warnings.add("no_rows", "there are no rows below the header")
+    if any(column.is_suggested and not column.field for column in header.columns):
+        warnings.add("price_chosen", "several columns hold amounts: check which is the price")
 
     report = FileReport(
         expected=count,
@@ -85,12 +90,12 @@ def parse_tables(
                 "it is hidden" if other.hidden else "name it as the sheet to import it",
             )
             for other in tables
-            if other is not table
+            if other.name != table.name
         ],
         warnings=warnings.summary(),
         repairs=repairs.summary(),
         first_cells=header.first_cells(rows.columns),
-        details=rows.details if isinstance(rows, StatementReader) else {},
+        details=parsed.details if isinstance(parsed, StatementReader) else {},
     )
     _report_columns(report, rows, has_images=has_images)
     return report
@@ -98,15 +103,15 @@ def parse_tables(
 
 def _read_rows(
     table: Table, header: Header, request: ParseRequest, warnings: Warnings, repairs: Repairs
-) -> tuple[Rows | StatementReader, Iterable[SheetRow]]:
+) -> tuple[Rows | Entries, Iterable[SheetRow]]:
     """Return what knows the table's columns, and the rows that it holds."""
     if request.kind is ListKind.STATEMENT:
-        statement = StatementReader(table, header, request, warnings)
-        return statement, statement
+        entries = Entries(table, header, request.currency, warnings)
+        return entries, read_statement(entries, header, request, warnings)
     if above := list(takewhile(lambda record: record.number < header.row, table.records())):
         numbers = (record.number for record in above)
         warnings.add("rows_skipped", "not imported: text above the header", *numbers)
-    rows = Rows(table, header, warnings)
+    rows = Rows(table, header, warnings, splits_prices=request.suggests)
     if request.kind is ListKind.PRODUCTS:
         return rows, ProductRows(rows, request, warnings, repairs)
     return rows, _READERS[request.kind](rows, warnings)
@@ -144,9 +149,15 @@ def _pick_table(tables: Sequence[Table], request: ParseRequest) -> tuple[Table, 
                     names=names,
                 )
             )
+    found: Iterable[tuple[Table, Header | None]]
+    if request.suggests:
+        found = _suggested_tables(candidates, request)
+    else:
+        found = ((table, find_header(table, request)) for table in candidates)
+
     headers = []
-    for table in candidates:
-        if header := find_header(table, request):
+    for table, header in found:
+        if header:
             if header.is_complete:
                 return table, header
             headers.append(header)
@@ -156,6 +167,28 @@ def _pick_table(tables: Sequence[Table], request: ParseRequest) -> tuple[Table, 
     raise explain_incomplete(closest, request, [table.name or "" for table in tables])
 
 
+def _suggested_tables(
+    tables: Sequence[Table], request: ParseRequest
+) -> Iterator[tuple[Table, Header | None]]:
+    """Try the sheets with known headers first, so that a cover sheet is not taken for the list.
+
+    A sheet in which neither a price nor a stock is found comes last.
+    """
+
+    def is_unknown(table: Table) -> bool:
+        header = find_header(table, request)
+        return header is None or not header.is_complete
+
+    without_figures = []
+    for sheet in sorted(tables, key=is_unknown):
+        table, header = suggest_table(sheet, request)
+        if header and header.fields & {"price", UNIT_PRICE, "on_hand"}:
+            yield table, header
+        else:
+            without_figures.append((table, header))
+    yield from without_figures
+
+
 def _bounded(row: SheetRow) -> SheetRow:
     """Keep huge texts away from the process that stores the rows."""
     for field, cell in row.cells.items():
@@ -163,17 +196,21 @@ def _bounded(row: SheetRow) -> SheetRow:
             detail = Detail(
                 "the text is longer than %(limit)s characters", limit=f"{MAX_CELL_LENGTH:,}"
             )
-            return SheetRow(row.number, {}, [RowError.of(row.number, BadText(detail), field)])
+            return SheetRow(
+                row.number, {}, [RowError.of(row.number, BadText(detail), field)], row.part
+            )
     return row
 
 
-def _report_columns(report: FileReport, rows: Rows | StatementReader, *, has_images: bool) -> None:
+def _report_columns(report: FileReport, rows: Rows | Entries, *, has_images: bool) -> None:
     for column in sorted(rows.columns, key=lambda column: column.index):
         is_filled = column.index in rows.filled
         if column.field == "images" and is_filled and not has_images:
             report.columns_not_read.append(NotRead(column.name, "pictures are not downloaded"))
         elif column.field:
             report.columns_read.append(ColumnRead(column.name, column.field))
+            if column.is_suggested:
+                report.suggestions.append(report.columns_read[-1])
         elif is_filled or column.title:
-            reason = column.reason if is_filled else "it is empty"
+            reason = column.reason if is_filled else EMPTY_COLUMN
             report.columns_not_read.append(NotRead(column.name, reason))

@@ -39,6 +39,15 @@ class ProductFlags:
     def __init__(self, rows: Rows, warnings: Warnings) -> None:
         self._rows = rows
         self._warnings = warnings
+        self._stock_columns = [
+            column
+            for column in rows.columns
+            if column.field == "on_hand" and column.index in rows.filled
+        ]
+
+    def implies_no_stock(self, row: Row, *, is_tracked: bool) -> bool:
+        """Check for a tracked row, or Excel's dash for 0, in a list that has counts."""
+        return any(is_tracked or row.has_dash(column) for column in self._stock_columns)
 
     def published(self, row: Row) -> bool | None:
         """Read a web shop's columns for the status of a whole product."""

@@ -12,6 +12,7 @@ from commerce_agent.application.services.imports.product_flags import NOT_COUNTE
 from commerce_agent.application.services.imports.repairs.consent import Repairs
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.rows import Row, Rows
+from commerce_agent.application.services.imports.units.row_units import may_have_fractions
 from commerce_agent.application.services.statements.dates import read_date
 from commerce_agent.domain.entities.catalogue.variant import MAX_STOCK
 from commerce_agent.domain.services.imports.cells import (
@@ -64,7 +65,7 @@ class ProductNumbers:
         self._has_tiny_prices = self._has_fractions = self._has_large_prices = False
         self._small_count = self._large_count = 0
         for row in rows:
-            if (price := row.cell("price")) is not None:
+            for _, price in row.cells.get("price", ()):
                 self._observe_price(self._as_typed(price))
             if (stock := row.cell("on_hand")) is not None:
                 self._stock.observe(stock)
@@ -140,6 +141,8 @@ class ProductNumbers:
         if row.word("on_hand") in ("parent", *NOT_COUNTED):
             return None
         cell = row.cell("on_hand")
+        if cell is not None and (quantity := self._in_units(cell, row)) is not None:
+            return quantity
         remedy = None if cell is None else self._stock_remedy(cell, row)
         if remedy and self._is_accepted(remedy, row, "on_hand"):
             return remedy.value
@@ -159,6 +162,23 @@ class ProductNumbers:
             detail = "the weight was not imported: write it with its unit, such as 250 g or 1.5 kg"
             self._warnings.add("weight_not_imported", detail, row.number)
         return Decimal(grams) if grams else None
+
+    def _in_units(self, cell: Cell, row: Row) -> Decimal | None:
+        """Read a stock such as "2,5" or "6 dus" that only the row's unit makes valid."""
+        if not row.cells.keys() & {"unit", "step"}:
+            return None
+        if isinstance(cell, str):
+            cell = cell.lower().removesuffix(row.word("unit")).strip()
+
+        step = row.cell("step")
+        step_sign = step[1:2] if isinstance(step, str) and step.startswith(("0.", "0,")) else ""
+        with suppress(BadCell):
+            has_two_readings = len(possible_values(str(cell))) > 1
+            sign = step_sign if step_sign and has_two_readings else self._stock_sign(cell)
+            quantity = read_number(cell, "", sign)
+            if quantity <= MAX_STOCK and (may_have_fractions(row) or not quantity % 1):
+                return quantity
+        return None
 
     def _observe_price(self, cell: Cell) -> None:
         self._prices.observe(cell)

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
@@ -26,6 +26,7 @@ from commerce_agent.application.services.imports.repairs.texts import (
 )
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.rows import MissingCell, Row, Rows
+from commerce_agent.application.services.imports.units.row_units import RowUnits
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
     Cell,
@@ -41,6 +42,8 @@ ALL_ATTRIBUTES: Final = "all_attributes"
 """A cell that is true in a row whose attributes replace the variant's and do not add to them."""
 UNPRICED: Final = "unpriced"
 """A cell that is true in a row whose unusable price was left out, as the caller has accepted."""
+IMPLIES_NO_STOCK: Final = "implies_no_stock"
+"""A cell that is true in a row whose missing count means 0."""
 SPARE_SKU: Final = "spare_sku"
 SPLITS_VARIANT: Final = "splits_variant"
 """Cells with a `RowRepair`'s ``spare_code`` and ``splits_variant``."""
@@ -88,6 +91,7 @@ class ProductRows:
         self._numbers = ProductNumbers(rows, request, warnings, repairs)
         self._is_foreign = rows.layout is not PRODUCTS
         self._flags = ProductFlags(rows, warnings)
+        self._units = RowUnits(rows, warnings)
         self._has_skus = rows.has_content("sku")
         # in our own format, which programs write, a missing SKU is their mistake
         own_skus = any(each.field == each.title == "sku" for each in rows.columns)
@@ -120,7 +124,7 @@ class ProductRows:
             if row.faults:
                 yield row.result({})
             elif not change.is_skipped:
-                yield self._variant(row, change, plan.variant_column)
+                yield from self._variants(row, change, plan.variant_column)
 
     def _variant_rows(self) -> Iterator[Row]:
         """Iterate from the top over the rows that are variants or are malformed."""
@@ -197,14 +201,15 @@ class ProductRows:
         product = self._product(row)
         variant = str(self._variation(row, product)["variant"])
         code, stem = self._code_and_stem(row, product, variant)
+        first_part, _ = next(self._units.split(row))
         return Listing(
             number=row.number,
             code=code,
             stem=stem,
             name=shortened(product.name, limits.NAME),
             variant=shortened(variant, limits.VARIANT_NAME),
-            price=row.cell("price"),
-            stock=self._numbers.stock(row),
+            price=self._units.offer(row),
+            stock=self._numbers.stock(first_part),
         )
 
     def _code_and_stem(self, row: Row, product: _Product, variant: str) -> tuple[str, str]:
@@ -218,21 +223,29 @@ class ProductRows:
             code = parent_sku
         return code, parent_sku or row.line("handle") or product.name
 
-    def _variant(self, row: Row, change: RowRepair, variant_column: str) -> SheetRow:
+    def _variants(self, row: Row, change: RowRepair, variant_column: str) -> Iterator[SheetRow]:
+        for position, (part, unit) in enumerate(self._units.split(row)):
+            yield replace(self._variant(part, change, variant_column, unit), part=position)
+
+    def _variant(self, row: Row, change: RowRepair, variant_column: str, unit: str) -> SheetRow:
+        """Read a row. ``unit`` is added to its variant's name and SKU."""
         product = self._product(row)
         added = [_Option(variant_column, change.option)] if change.option else []
         variation = self._variation(row, product, added)
         sku, is_generated = self._sku(row, product, str(variation["variant"]), change)
+        if unit:
+            variation["variant"] = " / ".join(filter(None, (str(variation["variant"]), unit)))
+            sku = sku and make_sku(sku, unit)
         price = self._numbers.price(row)
         stock = self._numbers.stock(row)
-        if change.stock is not None:
+        if change.stock is not None and (stock is not None or not unit):
             stock = change.stock
 
         is_unpriced = price is None and "price" in row.cells
         values: dict[str, Cell | None] = {
             "sku": sku,
             GENERATED_SKU: is_generated or None,
-            SPARE_SKU: change.spare_code,
+            SPARE_SKU: "" if unit else change.spare_code,
             SPLITS_VARIANT: change.splits_variant or None,
             "name": change.name or product.name,
             **variation,
@@ -248,7 +261,10 @@ class ProductRows:
             "lead_days": self._numbers.term(row, "lead_days"),
             "min_quantity": self._numbers.term(row, "min_quantity"),
             "weight_grams": self._numbers.weight(row),
+            **self._units.read(row, f"{product.name} {variation['variant']}"),
         }
+        if self._flags.implies_no_stock(row, is_tracked=bool(values["track_stock"])):
+            values[IMPLIES_NO_STOCK] = True
         values |= _other_fields(row, values)
         if values["track_stock"] is False and not stock:
             values["on_hand"] = None

@@ -7,6 +7,7 @@ from typing import Any, Final
 from shared.kernel.errors import Detail, DomainError
 
 MAX_WARNING_ROWS: Final = 20
+EMPTY_COLUMN: Final = "it is empty"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,6 +90,8 @@ class FileReport:
     """By column, the cells of the first rows as the file has them."""
     details: dict[str, str] = field(default_factory=dict)
     """What the file says of itself outside its rows, such as a statement's account."""
+    suggestions: list[ColumnRead] = field(default_factory=list)
+    """The columns that were chosen by their cells, because their headers are unknown."""
 
 
 class Warnings:

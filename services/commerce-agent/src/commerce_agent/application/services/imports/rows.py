@@ -8,15 +8,17 @@ from typing import Final, TypeVar
 from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.columns import Column, choose_columns, is_header_of
 from commerce_agent.application.services.imports.header import Header
-from commerce_agent.application.services.imports.layouts import OTHER_PRICE
+from commerce_agent.application.services.imports.layouts import OTHER_PRICE, UNIT_PRICE
 from commerce_agent.application.services.imports.report import RowError, Warnings
 from commerce_agent.application.services.imports.table import (
     MAX_COLUMNS,
+    PLAIN_TEXT,
     FailedFormula,
     Record,
     Table,
 )
 from commerce_agent.domain.services.imports.cells import BadCell, Cell, read_text
+from commerce_agent.domain.services.imports.unit_cells import split_unit
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail, DomainError, Invalid
@@ -48,6 +50,11 @@ class MalformedRow(Invalid):
     message = "This row is malformed. Check its quotes and separators."
 
 
+class UnreadLine(Invalid):
+    code = "unread_line"
+    message = "This line is not a name followed by one price."
+
+
 class MissingCell(Invalid):
     code = "missing_cell"
     message = "A required cell in this row is empty."
@@ -68,6 +75,9 @@ class Row:
     def unread_cell(self, column: Column) -> Cell | None:
         cell = self.all_cells[column.index] if column.index < len(self.all_cells) else None
         return None if cell in _DASHES else cell
+
+    def has_dash(self, column: Column) -> bool:
+        return column.index < len(self.all_cells) and self.all_cells[column.index] in _DASHES
 
     def cell(self, name: str) -> Cell | None:
         return self.cells[name][0][1] if name in self.cells else None
@@ -119,7 +129,11 @@ class Row:
 class Rows:
     """The rows of a table, without hints, totals and repeated headers. Can be iterated again."""
 
-    def __init__(self, table: Table, header: Header, warnings: Warnings) -> None:
+    def __init__(
+        self, table: Table, header: Header, warnings: Warnings, *, splits_prices: bool = False
+    ) -> None:
+        """With ``splits_prices``, a cell such as ``35rb/loyang`` is a price and a unit."""
+        self._splits_prices = splits_prices
         self._table = table
         self._header = header
         self._warnings = warnings
@@ -164,7 +178,8 @@ class Rows:
                 continue
             if problem := record.problem or self._misalignment(record, row):
                 row.cells = {k: v for k, v in row.cells.items() if k in _KEYS}
-                row.fail(MalformedRow(problem))
+                error = UnreadLine if self._table.layout == PLAIN_TEXT else MalformedRow
+                row.fail(error(problem))
             elif self._table.separator and len(record.cells) < self._read_width:
                 detail = "the row has fewer cells than the header: check that none is left out"
                 self._warnings.add("short_row", detail, row.number)
@@ -187,6 +202,11 @@ class Rows:
             row.cells["price"] = used[:1]
             detail = f"the price is empty or 0, so {used[0][0].name!r} was read"
             self._warnings.add("other_price_read", detail, row.number)
+        if self._splits_prices:
+            _split_price(row)
+        if UNIT_PRICE in row.cells:
+            prices = [*row.cells.get("price", ())[:1], *row.cells.pop(UNIT_PRICE)]
+            row.cells["price"] = [pair for pair in prices if _has_amount(pair[1])] or prices[:1]
         return row
 
     def _is_hint(self, record: Record, row: Row) -> bool:
@@ -240,6 +260,8 @@ class Rows:
             )
         if separator == "," and "price" in row.cells:
             index = row.cells["price"][0][0].index
+            if self._splits_prices and index + 1 == len(record.cells):
+                return ""  # a quoted "12,000" in the last cell
             joined = ",".join(str(cell) for cell in record.cells[index : index + 2])
             is_long = len(record.cells) > width or _has_content(record.cells[self._named_width :])
             if (match := _SPLIT_NUMBER.fullmatch(joined)) and (is_long or match[1][0] == "0"):
@@ -249,6 +271,19 @@ class Rows:
                     advice=advice,
                 )
         return ""
+
+
+def _split_price(row: Row) -> None:
+    price, unit = split_unit(str(row.cell("price")))
+    if unit and _has_amount(price):
+        column = row.cells["price"][0][0]
+        row.cells["price"] = [(column, price)]
+        row.cells["unit"] = [(column, unit)]
+
+
+def _has_amount(cell: Cell) -> bool:
+    """Check for a digit other than 0, or for a failed formula, which must be reported."""
+    return isinstance(cell, FailedFormula) or re.search(r"[^\D0]|^#", str(cell)) is not None
 
 
 def _may_be_data(text: str) -> bool:

@@ -10,6 +10,7 @@ from typing import Final, Protocol, TypeAlias
 from commerce_agent.application.ports.imports.sheets import Sheet, SheetRow
 from commerce_agent.application.services.imports.report import FileReport, RowError
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.services.imports.readiness import Readiness
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
@@ -17,6 +18,8 @@ from shared.persistence.unit_of_work import Transaction
 ROWS_PER_BATCH: Final = 200
 """Rows per transaction: few enough that orders barely wait for the stock locks."""
 SAMPLE_ROWS: Final = 5
+TEXT_SAMPLE_ROWS: Final = 200
+"""Each line of a text can be misread in its own way, so the first few prove little."""
 MAX_REPORTED_ERRORS: Final = 1000
 """Errors beyond this number are only counted."""
 
@@ -30,7 +33,7 @@ class RowOutcome(StrEnum):
 
 
 RowOutcomes: TypeAlias = Mapping[int, RowOutcome | Sequence[RowError]]
-"""Each row's outcome or errors, by row number."""
+"""Each row's outcome or errors, by `SheetRow.key`."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -46,6 +49,8 @@ class ImportReport(FileReport):
     """The first `MAX_REPORTED_ERRORS` errors, in file order."""
     sample: list[dict[str, str]] = field(default_factory=list, compare=False)
     """In a dry run, the first valid rows as they were read."""
+    readiness: Readiness | None = field(default=None, compare=False)
+    """For a catalogue, the products that customers can order afterwards."""
 
     @property
     def rows(self) -> int:
@@ -63,6 +68,7 @@ class ImportReport(FileReport):
             else:
                 self.failed += 1
                 self.faults += outcome[: MAX_REPORTED_ERRORS - len(self.faults)]
+        self.faults.sort(key=lambda fault: fault.row)
 
 
 class RowWriter(Protocol):
@@ -92,6 +98,7 @@ class SheetImport:
         dry_run: bool = False,
         all_or_nothing: bool = False,
         show: Callable[[ImportReport], None] = lambda _: None,
+        sample_rows: int = SAMPLE_ROWS,
     ) -> ImportReport:
         """Import a sheet, calling ``show`` with the progress after each batch.
 
@@ -102,7 +109,7 @@ class SheetImport:
         """
         if not dry_run and not all_or_nothing:
             return await self._import_in_batches(tenant_id, sheet, begin(), show)
-        preview = await self._dry_run(tenant_id, sheet, begin(), show)
+        preview = await self._dry_run(tenant_id, sheet, begin(), show, sample_rows)
         if dry_run or preview.failed:
             return preview
         return await self._import_atomically(tenant_id, sheet, begin(), show)
@@ -132,7 +139,7 @@ class SheetImport:
             raise
         except DomainError as error:  # a concurrent change: retry row by row to find it
             if len(batch) == 1:
-                return {batch[0].number: [RowError.of(batch[0].number, error)]}
+                return {batch[0].key: [RowError.of(batch[0].number, error)]}
             row_outcomes: dict[int, RowOutcome | Sequence[RowError]] = {}
             for row in batch:
                 row_outcomes.update(await self._commit_batch(tenant_id, writer, [row]))
@@ -145,6 +152,7 @@ class SheetImport:
         sheet: Sheet,
         writer: RowWriter,
         show: Callable[[ImportReport], None],
+        sample_rows: int,
     ) -> ImportReport:
         report = ImportReport(applied=False, expected=sheet.rows_expected)
         rows = sheet.rows()
@@ -152,8 +160,8 @@ class SheetImport:
             async with self.uow(tenant_id) as uow:
                 outcomes = await writer.take(uow, batch, lock=False)
             report.add(outcomes)
-            valid = (row for row in batch if isinstance(outcomes.get(row.number), RowOutcome))
-            report.sample += map(_as_text, islice(valid, SAMPLE_ROWS - len(report.sample)))
+            valid = (row for row in batch if isinstance(outcomes.get(row.key), RowOutcome))
+            report.sample += map(_as_text, islice(valid, sample_rows - len(report.sample)))
             show(report)
         return report
 

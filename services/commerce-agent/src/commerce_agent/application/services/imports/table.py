@@ -9,6 +9,8 @@ from commerce_agent.domain.services.imports.cells import Cell
 MAX_COLUMNS: Final = 1000
 MAX_CELL_LENGTH: Final = 32_767
 """Excel's own limit, in characters."""
+PLAIN_TEXT: Final = "text"
+"""The layout of a table that was made from lines that end in a price."""
 
 
 class FailedFormula(str):
@@ -48,3 +50,5 @@ class Table:
     """Failed formulas arrive as `FailedFormula`, so a text such as ``#N/A`` is only text."""
     layout: str = ""
     """The name to report for a format that has its own reader."""
+    lines: Sequence[str] = ()
+    """The lines of a text file, which may turn out to be no table."""

@@ -78,8 +78,8 @@ async def _remove_variants(
         product = reversal.product
         added = reversal.removable()
         ordered = await uow.products.ordered_variants(product) if added else frozenset()
-        for variant in added:
-            if variant.id in ordered or len(product.variants) == 1:
+        for variant in sorted(added, key=lambda variant: variant.pack is None):
+            if variant.id in ordered or product.packs_of(variant) or len(product.variants) == 1:
                 product.change_variant(variant.id, active=False, at=at)
                 reversal.skip(SkipReason.IN_USE, variant.sku)
                 report.archived += 1

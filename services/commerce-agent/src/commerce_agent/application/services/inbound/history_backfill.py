@@ -1,5 +1,6 @@
 """History backfill: recovers messages missed while the platform or the channel was down."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Final
@@ -16,12 +17,14 @@ from commerce_agent.application.ports.channels import (
     NoHistory,
     SessionState,
 )
+from commerce_agent.application.services.channels.hearing import end_wait
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.customer_messages import open_conversation
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.inbound.alias_rules import addresses_of
+from shared.channels.json_fields import read_timestamp
 from shared.kernel.errors import Conflict, Forbidden, Unavailable
 from shared.kernel.ids import ChannelId
 from shared.messaging.port import Claim
@@ -45,6 +48,15 @@ class ChannelConflict(Unavailable):
     message = "The channel was changed concurrently. The check will be retried."
 
 
+@dataclass(frozen=True, slots=True)
+class _Sync:
+    """The result of one look at a channel's history."""
+
+    repair: GapRepair
+    found: Sequence[datetime] = ()
+    """The send times of the messages that no earlier look had found."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HistoryBackfillService:
     """Syncs a channel's state, hidden addresses and missed messages (``channel.repair``)."""
@@ -64,39 +76,41 @@ class HistoryBackfillService:
             tenant = await uow.tenants.get(claim.tenant_id)
             channel = await uow.channels.find(channel_id)
             started = await uow.now()
-            since = await uow.history.watermark(channel_id) if channel else None
-        repaired = GapRepair.UNKNOWN
+            since = await uow.history.watermark(channel_id)
+
+        sync = None
         if channel is not None and channel.active and tenant.is_active:
-            repaired = await self._sync_channel(tenant, channel, since)
-        async with self.uow(claim.tenant_id) as uow:
-            if repaired is not GapRepair.UNKNOWN:
-                await uow.history.set_gap_repair(channel_id, repaired)
-            if repaired is GapRepair.OK:
-                # On the first run nothing was missed: earlier messages are not to be answered.
-                read_until = started if since is None else started - _WATERMARK_OVERLAP
-                await uow.history.move_watermark(channel_id, read_until)
-            await uow.out_of_order.forget(channel_id, older_than=_OUT_OF_ORDER_RETENTION)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            since = since or channel.heard_until
+            sync = await self._sync_channel(tenant, channel, since)
+
+        try:
+            async with self.uow(claim.tenant_id) as uow:
+                if sync is not None:
+                    await _record_sync(uow, channel_id, sync, since=since, started=started)
+                await uow.out_of_order.forget(channel_id, older_than=_OUT_OF_ORDER_RETENTION)
+                uow.tx.finish_with_commit(claim)
+                await uow.commit()
+        except Conflict as error:
+            raise ChannelConflict from error
 
     async def _sync_channel(
         self, tenant: Tenant, channel: Channel, since: datetime | None
-    ) -> GapRepair:
+    ) -> _Sync | None:
+        """Return ``None`` if the session does not work."""
         async with self.servers.open(tenant, channel) as server:
-            if server is None:  # a simulated channel misses nothing
-                return GapRepair.UNKNOWN
+            if server is None:  # this kind of channel has no history
+                return _Sync(GapRepair.UNKNOWN)
             try:
                 state = await server.state()
                 await self._save_session_state(channel, state)
                 if ChannelState(state.status) is not ChannelState.WORKING:
-                    return GapRepair.UNKNOWN
+                    return None
                 await self._resolve_hidden(channel, server)
-                if since is not None:
-                    await self._read_history(channel, server, since)
+                found = [] if since is None else await self._read_history(channel, server, since)
             except (NoHistory, Forbidden, WahaTooOld) as error:
                 log.warning("gap_repair_unavailable", channel_id=str(channel.id), reason=error.code)
-                return GapRepair.UNAVAILABLE
-        return GapRepair.OK
+                return _Sync(GapRepair.UNAVAILABLE)
+        return _Sync(GapRepair.OK, found)
 
     async def _save_session_state(self, channel: Channel, state: SessionState) -> None:
         async with self.uow(channel.tenant_id) as uow:
@@ -125,7 +139,11 @@ class HistoryBackfillService:
                 except Conflict as error:
                     raise ChannelConflict from error
 
-    async def _read_history(self, channel: Channel, server: ChannelServer, since: datetime) -> None:
+    async def _read_history(
+        self, channel: Channel, server: ChannelServer, since: datetime
+    ) -> list[datetime]:
+        """Put the missed messages into the inbox, and return the send times of the new ones."""
+        found = []
         for chat in await server.chats_since(since):
             messages = await server.messages_since(chat, since)
             named = [(native, m) for m in messages if (native := native_of(m.get("id")))]
@@ -133,10 +151,41 @@ class HistoryBackfillService:
                 unknown = await uow.history.unknown_ids(channel.id, [n for n, _ in named])
                 missed = [message for native, message in named if native in unknown]
                 for message in missed:
-                    await uow.inbox.put(channel.id, _as_event(channel, message))
+                    if await uow.inbox.put(channel.id, _as_event(channel, message)):
+                        sent_at = read_timestamp(message.get("timestamp"))
+                        found.append(sent_at or since)
                 await uow.commit()
             if missed:
                 log.info("gap_repaired", channel_id=str(channel.id), messages=len(missed))
+        return found
+
+
+async def _record_sync(
+    uow: UnitOfWork,
+    channel_id: ChannelId,
+    sync: _Sync,
+    *,
+    since: datetime | None,
+    started: datetime,
+) -> None:
+    """End the wait of a number that has caught up, and store where the next read starts."""
+    channel = await uow.channels.get(channel_id)
+    if channel.is_catching_up:
+        now = await uow.now()
+        complete_at = channel.record_catch_up(sync.found, at=now)
+        if complete_at <= started and await uow.history.is_processed(channel_id, until=complete_at):
+            await end_wait(uow, channel, at=now)
+
+    if sync.repair is not GapRepair.UNKNOWN:
+        await uow.history.set_gap_repair(channel_id, sync.repair)
+    if sync.repair is GapRepair.OK:
+        await uow.history.move_watermark(channel_id, _next_start(channel, since, started))
+
+
+def _next_start(channel: Channel, since: datetime | None, started: datetime) -> datetime:
+    if since is None:  # on the first run nothing was missed: earlier messages get no answer
+        return started
+    return since if channel.expects_missed_messages(started) else started - _WATERMARK_OVERLAP
 
 
 def _as_event(channel: Channel, message: dict[str, Any]) -> bytes:

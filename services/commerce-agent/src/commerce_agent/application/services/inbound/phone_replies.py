@@ -1,4 +1,4 @@
-"""What a message or a reaction from the shop's phone does to its chat.
+"""Applies a message or a reaction from the shop's phone to its chat.
 
 The caller holds the conversation's lock and commits.
 """

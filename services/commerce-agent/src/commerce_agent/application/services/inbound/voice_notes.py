@@ -34,6 +34,7 @@ from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.services.text.silence import is_silence
 from commerce_agent.domain.value_objects.ids import MessageId
+from shared.health.service_calls import UNWATCHED, OutsideService, ServiceCall, ServiceWatch
 from shared.kernel.ids import ConversationId, TenantId
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
@@ -47,7 +48,7 @@ _RETRY_WINDOW: Final = timedelta(seconds=15)
 """Short, because the customer is waiting for an answer."""
 _HIDDEN_RETRY_DELAY: Final = timedelta(minutes=1)
 _HIDDEN_RETRY_WINDOW: Final = timedelta(hours=2)
-"""How long a voice note waits for the owner to choose her private contacts."""
+"""The longest time that a voice note waits for the owner to choose her private contacts."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,6 +63,7 @@ class VoiceNoteTranscription:
     of_shop: Callable[[TenantId], Transcriber] | None = None
     """Used where the operator has set no ``transcriber``."""
     hints: Callable[[TenantId, ConversationId], Awaitable[SpeechHints]] | None = None
+    watch: ServiceWatch = UNWATCHED
 
     async def handle(self, claim: Claim) -> None:
         """Save a voice note's transcript, or the reason why it has none.
@@ -113,8 +115,9 @@ class VoiceNoteTranscription:
         if self.hints and isinstance(transcriber, HintedTranscriber):
             transcriber = transcriber.with_hints(await self.hints(tenant_id, note.conversation_id))
         name = f"voice{PurePosixPath(note.path).suffix}"  # servers tell the format by it
+        call = ServiceCall(tenant_id, OutsideService.TRANSCRIPTION)
         try:
-            async with asyncio.timeout(self.timeout.total_seconds()):
+            async with self.watch.calling(call), asyncio.timeout(self.timeout.total_seconds()):
                 words = await transcriber.transcribe(audio, filename=name, mimetype=note.mimetype)
         except TimeoutError as error:
             raise TranscriberUnavailable("the transcription timed out") from error

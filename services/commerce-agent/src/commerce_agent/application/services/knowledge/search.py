@@ -22,6 +22,7 @@ from commerce_agent.domain.services.knowledge import ranking
 from commerce_agent.domain.services.knowledge.terms import query_words
 from commerce_agent.domain.services.reply_check.amounts import find_amounts
 from commerce_agent.domain.value_objects.ids import KnowledgeId
+from shared.health.service_calls import UNWATCHED, OutsideService, ServiceCall, ServiceWatch
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim, Postpone
@@ -47,8 +48,10 @@ class SemanticSearch:
         store: VectorStore,
         *,
         monotonic: Callable[[], float] = time.monotonic,
+        watch: ServiceWatch = UNWATCHED,
     ) -> None:
         self._embedder = embedder
+        self._watch = watch
         self._store = store
         self._monotonic = monotonic
         self._paused_until = 0.0
@@ -61,8 +64,9 @@ class SemanticSearch:
         if self._monotonic() < self._paused_until or not await self._store.is_available():
             return {}
         await self._request_update(tenant_id)
+        call = ServiceCall(tenant_id, OutsideService.EMBEDDINGS)
         try:
-            async with asyncio.timeout(QUERY_TIMEOUT_SECONDS):
+            async with self._watch.calling(call), asyncio.timeout(QUERY_TIMEOUT_SECONDS):
                 [vector] = await self._embedder.embed([query])
         except (EmbeddingFailed, TimeoutError) as error:
             log.warning("search_without_embeddings", cause=str(error) or "timeout")
@@ -81,11 +85,16 @@ class EmbeddingUpdate:
     """Handles ``search.embed``. Without an embedding model or pgvector it does nothing."""
 
     def __init__(
-        self, uow: UnitOfWorkFactory, store: VectorStore, embedder: Embedder | None
+        self,
+        uow: UnitOfWorkFactory,
+        store: VectorStore,
+        embedder: Embedder | None,
+        watch: ServiceWatch = UNWATCHED,
     ) -> None:
         self._uow = uow
         self._store = store
         self._embedder = embedder
+        self._watch = watch
 
     async def handle(self, claim: Claim) -> None:
         """Embed some of the shop's pending texts. Raises `Postpone` if more remain."""
@@ -105,9 +114,11 @@ class EmbeddingUpdate:
             return False
         model = self._embedder.model
         pending = await self._store.pending(tenant_id, model, limit=_PASSAGES_PER_RUN)
+        call = ServiceCall(tenant_id, OutsideService.EMBEDDINGS)
         for start in range(0, len(pending), _PASSAGES_PER_CALL):
             batch = pending[start : start + _PASSAGES_PER_CALL]
-            vectors = await self._embedder.embed([each.text for each in batch])
+            async with self._watch.calling(call):
+                vectors = await self._embedder.embed([each.text for each in batch])
             await self._store.put(tenant_id, model, dict(zip(batch, vectors, strict=True)))
         return len(pending) == _PASSAGES_PER_RUN
 

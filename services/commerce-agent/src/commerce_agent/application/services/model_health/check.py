@@ -1,16 +1,19 @@
 """The check of a shop's model (``model.check``), which also finds that it works again."""
 
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.model_health import ProbeResult, ShopModels
 from commerce_agent.application.services.model_health.outage import return_after_outage
+from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.model_health import ModelDescription, ModelHealth
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 from shared.health.problems import ModelFault, ModelRole
+from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim
 
@@ -44,12 +47,15 @@ class ModelCheck:
         findings = await self._examine(claim.tenant_id, role)
         async with self.uow(claim.tenant_id) as uow:
             health = await uow.model_health.get(role)
+            was_outage = health.is_outage
             await _apply(uow, health, findings)
             is_answering = role is ModelRole.CHAT and findings.probe and not health.is_outage
             if is_answering:
                 await _resolve_tickets(uow)
             await uow.commit()
 
+        if is_answering and was_outage:
+            await self._retry_turns(claim.tenant_id)
         if is_answering:
             await self._return_chats(claim.tenant_id)
         async with self.uow(claim.tenant_id) as uow:
@@ -70,7 +76,7 @@ class ModelCheck:
         models = self.models
         description = ModelDescription(model=name or "")
         if models and name:
-            description = await models.describe(tenant_id, name)
+            description = await _describe(models, tenant_id, name, health)
         if not needs_probe:
             return _Findings(description=description)
         if is_over_budget:
@@ -81,11 +87,16 @@ class ModelCheck:
             return _Findings(description=description, probe=ProbeResult(answers=True))
 
         probe = await models.probe(tenant_id, name)
-        # A fallback that is known to answer needs no probe: a chat would record its failure.
-        has_fallback = not is_chat or (health.fault is not None and not health.is_outage)
+        has_fallback = not is_chat or health.has_answering_fallback
         if not (probe.answers or has_fallback):
             has_fallback = await models.has_working_fallback(tenant_id, name)
         return _Findings(description=description, probe=probe, has_fallback=has_fallback)
+
+    async def _retry_turns(self, tenant_id: TenantId) -> None:
+        async with self.uow(tenant_id) as uow:
+            for conversation_id in await uow.model_health.delayed_chats():
+                await uow.tx.enqueue(turn_task(conversation_id))
+            await uow.commit()
 
     async def _return_chats(self, tenant_id: TenantId) -> None:
         async with self.uow(tenant_id) as uow:
@@ -106,6 +117,20 @@ def model_in_role(tenant: Tenant, role: ModelRole) -> str | None:
     return None if tenant.checking_model == tenant.llm_config_name else tenant.checking_model
 
 
+async def _describe(
+    models: ShopModels, tenant_id: TenantId, name: str, health: ModelHealth
+) -> ModelDescription:
+    """Describe the model with its provider's retirement date, or else the last one known."""
+    description = await models.describe(tenant_id, name)
+    known = health.description
+    day = known.retires_on if known.model == description.model else None
+
+    if not health.needs_probe:  # a failing model is checked every few minutes
+        with suppress(DomainError):  # tomorrow's check asks again
+            day = await models.ask_retirement(tenant_id, name)
+    return replace(description, retires_on=day or description.retires_on)
+
+
 async def _has_waiting_work(uow: UnitOfWork) -> bool:
     """Check for what an older release, or an interrupted check, has left."""
     return bool(await uow.model_health.waiting_chats() or await uow.model_health.unsolved_tickets())
@@ -118,11 +143,12 @@ async def _apply(uow: UnitOfWork, health: ModelHealth, findings: _Findings) -> N
         # An unreachable provider says nothing new, unless the known fault no longer applies.
         is_same_model = findings.description.model == health.description.model
         is_unchanged = is_same_model and health.fault is not ModelFault.BUDGET_SPENT
-        known_fault = health.fault if is_unchanged and not probe.answers else None
-        if fault := probe.fault or known_fault:
-            health.fail(fault, is_outage=not findings.has_fallback, at=now)
-        else:
+        known_fault = health.fault if is_unchanged else None
+        if probe.answers:
             health.recover(at=now)
+        else:
+            fault = probe.fault or known_fault or ModelFault.UNREACHABLE
+            health.fail(fault, is_outage=not findings.has_fallback, at=now)
     health.record_description(findings.description)
     await uow.model_health.save(health)
 

@@ -45,6 +45,27 @@ async def leave_to_staff(
     await record_outage(uow, fault, error)
 
 
+async def hand_over_or_pause(
+    uow: UnitOfWork, conversation: Conversation, handover: HandOver
+) -> None:
+    """Hand a chat over, or pause it if the reason is a model's outage. The caller commits."""
+    is_delayed = handover.reason == conversation.trouble
+    health = await uow.model_health.get(ModelRole.CHAT) if is_delayed else None
+    if health is None or not health.is_outage:
+        await hand_over_to_staff(uow, conversation, handover)
+        return
+
+    conversation.pause_for_model(cause=handover.reason, at=await uow.now())
+    await announce_staff(uow, conversation)
+
+
+async def suspect_model(uow: UnitOfWork, role: ModelRole, *, has_fallback: bool) -> None:
+    """Have a model probed that did not answer. The caller commits."""
+    health = await uow.model_health.get(role)
+    health.suspect(at=await uow.now(), has_fallback=has_fallback)
+    await uow.model_health.save(health)
+
+
 async def record_outage(uow: UnitOfWork, fault: ModelFault, error: AgentMisconfigured) -> None:
     """Mark the chat model as failing, which alerts the owner. The caller commits."""
     now = await uow.now()

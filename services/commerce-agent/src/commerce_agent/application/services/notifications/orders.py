@@ -1,20 +1,30 @@
 """Order notifications to customers, sent once per event even across crashes."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Final
+from typing import Any, Final
 from uuid import UUID, uuid5
-from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.channels import RestoreGap
+from commerce_agent.application.ports.conversations.notice_store import (
+    NoticeSource,
+    NoticeSubject,
+    WaitingNotice,
+)
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
+from commerce_agent.application.services.channels.held_deadlines import (
+    may_miss_payment,
+    may_say_unpaid,
+)
 from commerce_agent.application.services.message_parts import text_parts, with_images
+from commerce_agent.application.services.notifications.notice import Notice, queue_notice
+from commerce_agent.application.services.notifications.placeholders import order_values
 from commerce_agent.application.services.notifications.send import (
     current_instructions,
     customer_values,
-    notify,
+    notification_parts,
     template_part,
 )
 from commerce_agent.application.services.notifications.templates import find_custom_template
@@ -28,29 +38,30 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.customer_texts.delivery import date_text
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     DEFAULT_TEMPLATES,
     NotificationKind,
     balance_note,
-    money_note,
     render_notification,
 )
-from commerce_agent.domain.services.customer_texts.orders import clock_text, order_text, placed_text
+from commerce_agent.domain.services.customer_texts.orders import (
+    line_text,
+)
 from commerce_agent.domain.services.customer_texts.payments import (
     PaymentInstructions,
     is_being_confirmed,
-    receipt_of,
 )
-from commerce_agent.domain.services.customer_texts.proofs import checking_line
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.payments import deadlines as payment_deadlines
 from commerce_agent.domain.services.payments.deposits import rest_request_time, start_of_day
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.order_status import (
+    EVER_PAID_STATUSES,
+    FulfilmentStatus,
+    OrderStatus,
+)
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from shared.messaging.port import Claim
@@ -105,6 +116,9 @@ class _Notification:
     at: datetime
     may_be_paid: bool
     """A proof waits for staff, so the customer is not asked to pay."""
+    key: str
+    payload: Mapping[str, Any]
+    """This and ``key`` are those of its task."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,6 +140,7 @@ class OrderNotifier:
 
         Raises:
             ClaimLost: another worker took over the task.
+            Postpone: it says that no money came, and the customer's number is behind.
         """
         occasion, order_id, *_ = claim.key.split(" ")
         is_before_restore = self.restore_gap is not None and await self.restore_gap.covers(
@@ -152,36 +167,81 @@ class OrderNotifier:
         payments = await uow.payments.of_order(order.id)
         if not (order.notifies(_choice_of_staff(occasion, payments)) or occasion.is_asked_for):
             return
-        tenant = await uow.tenants.get(order.tenant_id)
-        customer = await uow.customers.get(order.customer_id)
-        at = await uow.now()
-        if not customer.accepts_notifications or not _is_still_true(occasion, order, payments, at):
+        notification = await _find_true(uow, order, payments, claim.key, claim.payload)
+        if notification is None:
             return
 
-        may_be_paid = occasion in _SAYS_UNPAID and bool(await uow.payment_proofs.waiting_for(order))
-        if may_be_paid and occasion not in _TELLS_OF_CHANGE:
-            return
-        if occasion is NotificationKind.EXPIRED and await _is_expiry_outdated(uow, order):
+        at = notification.at
+        if occasion in _SAYS_NO_MONEY_CAME and not await may_say_unpaid(uow, order, at=at):
             return
 
-        earliest = _earliest_time(tenant, order, occasion, at)
+        earliest = _earliest_time(notification.tenant, order, occasion, at)
         if occasion is NotificationKind.REMINDER and earliest <= at:
             earliest = await wait_for_staff(uow, order, at=at) or at
         if earliest > at:
             await uow.tx.enqueue(notification_task(occasion, order.id, at=earliest))
             return
 
-        notification = _Notification(
-            occasion=_variant_for(order, occasion),
-            tenant=tenant,
-            customer=customer,
-            order=order,
-            payments=payments,
-            language=language_of(customer.preferred_language, tenant.language),
-            at=at,
-            may_be_paid=may_be_paid,
-        )
-        await _send_once(uow, conversation, notification, claim)
+        await _send_once(uow, conversation, notification)
+
+
+async def rewrite_notification(
+    uow: UnitOfWork, conversation: Conversation, waiting: WaitingNotice
+) -> Notice | None:
+    """Write a notification again if it is still true. One that must wait gets its task back."""
+    source = waiting.record.source
+    key = source.details["key"]
+    order = await uow.orders.get(source.order_ids[0])
+    payments = await uow.payments.of_order(order.id)
+    notification = await _find_true(uow, order, payments, key, source.details["payload"])
+    if notification is None:
+        return None
+
+    occasion = _occasion_of(key)
+    earliest = _earliest_time(notification.tenant, order, occasion, notification.at)
+    may_be_false = occasion in _SAYS_NO_MONEY_CAME and await may_miss_payment(uow, order)
+    if may_be_false or earliest > notification.at:
+        task = notification_task(occasion, order.id, at=earliest)
+        await uow.tx.enqueue(replace(task, key=key, payload=notification.payload))
+        return None
+
+    receipts = await uow.payments.receipts_of(order.id)
+    return await _write(uow, conversation, notification, receipts)
+
+
+def _occasion_of(key: str) -> NotificationKind:
+    return NotificationKind(key.partition(" ")[0])
+
+
+async def _find_true(
+    uow: UnitOfWork, order: Order, payments: Sequence[Payment], key: str, payload: Mapping[str, Any]
+) -> _Notification | None:
+    """Return a task's notification, unless it is untrue or unwanted by now."""
+    occasion = _occasion_of(key)
+    tenant = await uow.tenants.get(order.tenant_id)
+    customer = await uow.customers.get(order.customer_id)
+    at = await uow.now()
+    if not customer.accepts_notifications or not _is_still_true(occasion, order, payments, at):
+        return None
+
+    may_be_paid = occasion in _SAYS_UNPAID and bool(await uow.payment_proofs.waiting_for(order))
+    if may_be_paid and occasion not in _TELLS_OF_CHANGE:
+        return None
+    if occasion is NotificationKind.EXPIRED and await _is_expiry_outdated(uow, order):
+        return None
+
+    return _Notification(
+        occasion=_variant_for(order, occasion),
+        tenant=tenant,
+        customer=customer,
+        order=order,
+        payments=payments,
+        language=language_of(customer.preferred_language, tenant.language),
+        at=at,
+        may_be_paid=may_be_paid,
+        key=key,
+        payload=payload,
+    )
 
 
 async def _is_expiry_outdated(uow: UnitOfWork, order: Order) -> bool:
@@ -200,33 +260,54 @@ def _choice_of_staff(occasion: NotificationKind, payments: Sequence[Payment]) ->
 
 
 async def _send_once(
-    uow: UnitOfWork, conversation: Conversation, notification: _Notification, claim: Claim
+    uow: UnitOfWork, conversation: Conversation, notification: _Notification
 ) -> None:
-    """Queue a notification, unless the shop has turned it off or it is queued already."""
+    """Queue a notification unless it is queued already. A task sends a new link afterwards."""
+    order = notification.order
+    receipts = await uow.payments.receipts_of(order.id)
+    suffix = _repeat_suffix(notification.occasion, order, receipts)
+    reply_id = ReplyId(uuid5(order.id, notification.key + suffix))
+    if await uow.sends.has(reply_id):
+        return
+
+    notice = await _write(uow, conversation, notification, receipts)
+    if notice is None:
+        return
+    await queue_notice(uow, conversation, notice, reply_id=reply_id, author=AUTHOR)
+
+    lacks_link = order.needs_link and not _payment_instructions(notification)
+    if lacks_link and await _renews_link(uow, notification):
+        await uow.tx.enqueue(instructions_task(order.id))
+
+
+async def _write(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    notification: _Notification,
+    receipts: Sequence[Payment],
+) -> Notice | None:
+    """Write a notification, unless the shop has turned it off or nothing is left to say."""
     occasion = notification.occasion
     order = notification.order
     language = notification.language
     custom = await find_custom_template(uow, occasion, notification.customer, language)
-    receipts = await uow.payments.receipts_of(order.id)
-    reply_id = ReplyId(uuid5(order.id, claim.key + _repeat_suffix(occasion, order, receipts)))
-    is_turned_off = custom is not None and not custom.is_sent
-    if is_turned_off or await uow.sends.has(reply_id):
-        return
+    if custom is not None and not custom.is_sent:
+        return None
 
-    values = _placeholder_values(notification, receipts, claim)
+    values = _placeholder_values(notification, receipts)
     if occasion is NotificationKind.PROOF_REJECTED:
         values["reason"] = await _rejection_reason(uow, order, receipts)
         if values["reason"] is None:
-            return
+            return None
         if order.status is not OrderStatus.CONFIRMED:
             values["held_until"] = None  # drops the request to pay
 
     template = custom.text if custom else DEFAULT_TEMPLATES[occasion][language]
-    await _render_and_queue(uow, conversation, notification, template, values, reply_id=reply_id)
+    return await _render(uow, conversation, notification, template, values)
 
 
 def _placeholder_values(
-    notification: _Notification, receipts: Sequence[Payment], claim: Claim
+    notification: _Notification, receipts: Sequence[Payment]
 ) -> dict[str, str | None]:
     """Return the order's values, with the amount, note and reason of this occasion."""
     occasion = notification.occasion
@@ -235,15 +316,15 @@ def _placeholder_values(
     values = order_values(
         notification.tenant, notification.customer, order, receipts, language, notification.at
     )
-    amount = _amount(claim, occasion, order, notification.payments)
+    amount = _amount(notification.payload, occasion, order, notification.payments)
     values["amount"] = format_money(amount, language)
 
     is_paid_in_parts = sum(order.id in receipt.applied for receipt in receipts) > 1
     if occasion in _PAID and is_paid_in_parts and not values["money_note"]:
         values["money_note"] = balance_note("parts", order.total, language)
     if occasion is NotificationKind.CORRECTED:
-        surplus = _amount(claim, occasion, order, receipts)
-        lapsed = Money(claim.payload.get("lapsed", 0), order.currency)
+        surplus = _amount(notification.payload, occasion, order, receipts)
+        lapsed = Money(notification.payload.get("lapsed", 0), order.currency)
         values["money_note"] = _correction_note(order, surplus, lapsed, language)
 
     is_declined = occasion is NotificationKind.CORRECTION_DECLINED
@@ -251,40 +332,41 @@ def _placeholder_values(
     return values
 
 
-async def _render_and_queue(
+async def _render(
     uow: UnitOfWork,
     conversation: Conversation,
     notification: _Notification,
     template: str,
     values: dict[str, str | None],
-    *,
-    reply_id: ReplyId,
-) -> None:
-    """Queue the text with how to pay. If that needs a new link, a task sends it afterwards."""
+) -> Notice | None:
+    """Fill in the text, with how to pay."""
     occasion = notification.occasion
     language = notification.language
     instructions = _payment_instructions(notification)
     values = values | {"how_to_pay": instructions.text if instructions else None}
     text = render_notification(template, values, language, longest=None)
     if not text:
-        return
+        return None
 
     values |= customer_values(notification.tenant, notification.customer)
     fallback = await find_fallback(uow, conversation, occasion, language, values)
     image = instructions.image if instructions and instructions.text in text else None
-    await notify(
-        uow, conversation, text, author=AUTHOR, reply_id=reply_id, fallback=fallback, image=image
-    )
+    parts = await notification_parts(uow, conversation, text, fallback=fallback, image=image)
 
-    if notification.order.needs_link and not instructions and await _renews_link(uow, notification):
-        await uow.tx.enqueue(instructions_task(notification.order.id))
+    details = {"key": notification.key, "payload": dict(notification.payload)}
+    source = NoticeSource(NoticeSubject.EVENT, (notification.order.id,), details)
+    return Notice(source, parts, has_instructions=bool(instructions and instructions.text in text))
 
 
 async def _renews_link(uow: UnitOfWork, notification: _Notification) -> bool:
-    """Check for a request to pay, or a reminder whose link closed while it waited for staff."""
+    """Check for a request to pay, or a reminder whose link closed while its order waited."""
     order = notification.order
     if notification.occasion is NotificationKind.REMINDER:
-        return await has_staff_written(uow, order, since=order.confirmed_at)
+        issued = (payment for payment in notification.payments if payment.is_issued)
+        if any(payment.closes_at <= notification.at for payment in issued):
+            return not notification.may_be_paid
+        had_outage = order.lost_time_added_at is not None
+        return had_outage or await has_staff_written(uow, order, since=order.confirmed_at)
     return notification.occasion in _ASKS_TO_PAY and not notification.may_be_paid
 
 
@@ -324,9 +406,9 @@ def _variant_for(order: Order, occasion: NotificationKind) -> NotificationKind:
     has_left = order.fulfilment_status.is_dispatched and (
         order.is_paid_at_hand_over or order.due_at is not None
     )
-    return (
-        NotificationKind.HANDED_OVER if occasion is NotificationKind.PAID and has_left else occasion
-    )
+    if occasion is NotificationKind.PAID and (has_left or order.status is OrderStatus.REFUNDED):
+        return NotificationKind.HANDED_OVER  # which does not promise to get the order ready
+    return occasion
 
 
 async def _rejection_reason(
@@ -349,18 +431,21 @@ def _repeat_suffix(occasion: NotificationKind, order: Order, payments: Sequence[
 
 
 def _amount(
-    claim: Claim, occasion: NotificationKind, order: Order, payments: Sequence[Payment]
+    payload: Mapping[str, Any],
+    occasion: NotificationKind,
+    order: Order,
+    payments: Sequence[Payment],
 ) -> Money:
     """Return the money that the notification is about, or else what its order had to pay."""
-    if not claim.payload:
+    if not payload:
         is_exchange = occasion in _PAID and order.adjustments.exchange_of
         credit = order.adjustments.carried if is_exchange else 0
         unpaid = order.written_off_as(WriteOffKind.WAIVED) + order.refunds.amount_credited + credit
         return Money(order.total.amount - unpaid, order.currency)
-    amount = claim.payload["amount"]
+    amount = payload["amount"]
     if occasion in (NotificationKind.UNMATCHED, NotificationKind.CORRECTED):  # it may be gone since
         amount = min(amount, sum(each.balance.unapplied for each in payments))
-    return Money(amount, claim.payload["currency"])
+    return Money(amount, payload["currency"])
 
 
 def _is_still_true(
@@ -395,7 +480,7 @@ def _matches_fulfilment(occasion: NotificationKind, order: Order) -> bool:
         return bool(order.tracking) and awaits_hand_over
     if order.is_paid_at_hand_over or order.is_pick_up or order.is_recorded:
         return awaits_hand_over
-    return True
+    return awaits_hand_over or order.fulfilment_status is FulfilmentStatus.DELIVERED
 
 
 def _matches_payments(
@@ -416,52 +501,17 @@ def _matches_payments(
 
 def _needs_receipt(order: Order, payments: Sequence[Payment]) -> bool:
     """Check that the order is still paid, and that no other message has said so."""
+    if order.status not in EVER_PAID_STATUSES:
+        return False  # a recorded payment was reversed since
     if any(payment.is_advance for payment in payments):
         return False  # the return or refund has since told the customer how the order stands
     if order.adjustments.exchange_of:
         due = order.total.amount - order.written_off_as(WriteOffKind.WAIVED)
         is_paid_by_credit = order.adjustments.carried >= due
-        return not (is_paid_by_credit or order.status.holds_stock)
+        return not is_paid_by_credit
     if order.asked_in and not order.total.amount:
         return bool(payments or order.replaces)  # else its confirmation has said everything
-    return not order.status.holds_stock  # a recorded payment may have been reversed since
-
-
-def order_values(
-    tenant: Tenant,
-    customer: Customer,
-    order: Order,
-    payments: Sequence[Payment],
-    language: str,
-    at: datetime,
-) -> dict[str, str | None]:
-    """Return the values of a notification's placeholders, apart from those of one occasion."""
-    link = next((each.url for each in reversed(payments) if each.status.is_open), None)
-    until = None
-    if order.expires_at is not None and not (order.accepts_proof and order.expires_at <= at):
-        until = clock_text(order.expires_at, timezone=tenant.timezone, now=at)
-    due = format_money(order.customer_due, language) if order.customer_due.amount else None
-    due_at = order.due_at if order.is_on_credit else None
-    zone = ZoneInfo(tenant.timezone)
-    return {
-        "name": customer.name,
-        "shop": tenant.name,
-        "number": order.number,
-        "total": format_money(order.total, language),
-        "items": "\n".join(f"{line.quantity} × {line.label}" for line in order.lines),
-        "address": order.delivery.full_address if order.delivery else None,
-        "tracking": order.tracking,
-        "held_until": until,
-        "payment_link": link,
-        "receipt": receipt_of(order, payments, language, timezone=tenant.timezone),
-        "cash_due": due if order.awaits_cash and not order.collect_later else None,
-        "amount_due": due,
-        "due_now": due and format_money(order.due_now, language),
-        "due_date": date_text(due_at.astimezone(zone), language) if due_at else None,
-        "summary": order_text(order, language),
-        "replaces": order.replaces_number,
-        "money_note": _money_note(order, payments, language),
-    }
+    return True
 
 
 def _correction_note(order: Order, surplus: Money, lapsed: Money, language: str) -> str:
@@ -469,82 +519,10 @@ def _correction_note(order: Order, surplus: Money, lapsed: Money, language: str)
     lines = [balance_note("lapsed", lapsed, language)] if lapsed.amount else []
     if refunded := sum(each.amount for each in order.refunds.done):
         lines.append(balance_note("refunded", Money(refunded, order.currency), language))
-        lines += [f"{e.quantity} × {e.label}" for e in order.refunds.remaining(order.lines)]
+        lines += [line_text(line, language) for line in order.refunds.remaining(order.lines)]
     if surplus.amount:
         lines.append(balance_note("surplus", surplus, language))
     return "\n".join(lines)
-
-
-def _money_note(order: Order, payments: Sequence[Payment], language: str) -> str | None:
-    owed = sum(each.balance.unapplied for each in payments)
-    if order.status.is_paid and order.adjustments.carried > order.total.amount and owed:
-        return balance_note("surplus", Money(owed, order.currency), language)
-    if order.status is OrderStatus.REFUNDED and not order.fulfilment_status.is_dispatched:
-        return balance_note("ended", order.total, language)
-    if order.is_on_credit and (order.collect_later or not order.awaits_cash):
-        return balance_note("rest", order.amount_due, language)
-    if order.status is not OrderStatus.CANCELLED:
-        return None
-    if order.proof_at is not None and not any(each.balance.left for each in payments):
-        return checking_line([order], language)
-    is_prepaid = not order.is_paid_at_hand_over
-    return money_note(
-        order.amount_paid, Money(owed, order.currency), language, is_prepaid=is_prepaid
-    )
-
-
-async def announce_placed(
-    uow: UnitOfWork,
-    conversation: Conversation,
-    language: str,
-    *,
-    then: str = "",
-    reply_id: ReplyId | None = None,
-) -> bool:
-    """Confirm each order placed in this chat and not yet announced. Returns whether there was one.
-
-    ``then`` ends the same message, and is sent only with a confirmation. The notification answers
-    the customer's own yes, so it ignores quiet hours and opt-outs. The caller holds the
-    conversation's lock and commits.
-    """
-    texts = []
-    images = []
-    for each in await uow.sends.unannounced_orders(conversation):
-        if each.is_queued and conversation.owner is Owner.AI:
-            continue  # a queued reply is dropped only when the owner changes
-        order = await uow.orders.get(each.order_id)
-        tenant = await uow.tenants.get(order.tenant_id)
-        if tenant.awaits_review(order.confirmed_at):
-            continue  # it may have been announced and paid since the backup
-        text, own_images = await confirmation_of(uow, order, language)
-        texts.append(text)
-        images += own_images
-    if texts:
-        await send_notice(uow, conversation, "\n\n".join((*texts, then)), images, reply_id=reply_id)
-    return bool(texts)
-
-
-async def send_confirmation(
-    uow: UnitOfWork, conversation: Conversation, order: Order, language: str
-) -> None:
-    """Confirm an order that staff have accepted. A task sends its link, if it needs one."""
-    text, images = await confirmation_of(uow, order, language)
-    await send_notice(uow, conversation, text, images)
-    if order.needs_link:
-        await uow.tx.enqueue(instructions_task(order.id))
-
-
-async def confirmation_of(uow: UnitOfWork, order: Order, language: str) -> tuple[str, list[str]]:
-    """Return the text and images that confirm a placed order and say how to pay it."""
-    tenant = await uow.tenants.get(order.tenant_id)
-    now = await uow.now()
-    payments = await uow.payments.of_order(order.id)
-    proofs = await uow.payment_proofs.waiting_for(order)
-    instructions = None if proofs else current_instructions(tenant, order, payments, language, now)
-    steps = instructions.steps if instructions else ""
-    zone = tenant.timezone
-    text = placed_text(order, language, timezone=zone, now=now, steps=steps, proofs=proofs)
-    return text, [instructions.image] if instructions and instructions.image else []
 
 
 async def send_notice(

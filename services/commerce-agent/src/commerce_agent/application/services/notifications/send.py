@@ -87,11 +87,9 @@ async def notify(
         RecipientOptedOut: the customer has opted out of notifications.
         NothingToSend: the text is empty.
     """
-    parts = split_into_parts(text)
-    parts[-1] = replace(parts[-1], choices=choices)
-    if image and (await service_window(uow, conversation)).is_open:
-        parts = with_images(parts, [image])
-    parts[0] = replace(parts[0], fallback=fallback)
+    parts = await notification_parts(
+        uow, conversation, text, choices=choices, fallback=fallback, image=image
+    )
     respect_opt_out(await uow.customers.get(conversation.customer_id))
     sent = await uow.sends.add(
         conversation,
@@ -101,6 +99,24 @@ async def notify(
         author=author,
     )
     return tuple(sent)
+
+
+async def notification_parts(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    text: str,
+    *,
+    choices: Choices | None = None,
+    fallback: MessagePart | None = None,
+    image: str | None = None,
+) -> list[MessagePart]:
+    """Return the messages that `notify` would queue. Raises `NothingToSend`."""
+    parts = split_into_parts(text)
+    parts[-1] = replace(parts[-1], choices=choices)
+    if image and (await service_window(uow, conversation)).is_open:
+        parts = with_images(parts, [image])
+    parts[0] = replace(parts[0], fallback=fallback)
+    return parts
 
 
 def respect_opt_out(customer: Customer) -> None:

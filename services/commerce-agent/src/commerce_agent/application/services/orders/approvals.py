@@ -4,7 +4,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.notifications.orders import send_confirmation, send_notice
+from commerce_agent.application.services.notifications.confirmations import send_confirmation
+from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.application.services.orders.changes import OrderChanges, PaymentStillOpen
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.methods import prepaid_methods
@@ -91,7 +92,7 @@ class OrderApprovalService:
                 paragraphs = [cancelled_text(order, language)] if original else []
                 paragraphs.append(declined_line(methods, language))
                 await send_notice(uow, conversation, "\n\n".join(paragraphs), [])
-                if original is not None and original.needs_link:  # the change closed its link
+                if original is not None and original.renews_link:
                     await uow.tx.enqueue(instructions_task(original.id))
             await uow.commit()
         return order

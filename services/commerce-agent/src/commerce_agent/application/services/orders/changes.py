@@ -101,7 +101,7 @@ class OrderChanges:
 
     async def renew_link(self, original: Order, *, fence: EffectKey) -> None:
         """Have a new payment link sent for an order whose change is dropped, if it needs one."""
-        if original.needs_link:
+        if original.renews_link:
             async with self.uow(original.tenant_id, fence) as uow:
                 await uow.tx.enqueue(instructions_task(original.id))
                 await uow.commit()

@@ -10,7 +10,7 @@ from commerce_agent.application.services.orders.items import corrected_lines
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.catalogue.line_prices import units_by_product
+from commerce_agent.domain.services.catalogue.line_prices import Quantities, units_by_product
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer, collecting_cash
 from commerce_agent.domain.services.delivery.limits import Warnings, accept_time
 from commerce_agent.domain.services.delivery.places import places_of
@@ -258,7 +258,7 @@ async def _needs_new_fee(uow: UnitOfWork, tenant: Tenant, order: Order, after: O
     assert old is not None
     assert new is not None
     grams = new_grams = await _grams(uow, order)
-    is_reweighed = units_by_product(after.lines) != units_by_product(order.lines)
+    is_reweighed = Quantities.of(after.lines) != Quantities.of(order.lines)
     if is_reweighed and not (order.adjustments.shipping_fee or order.adjustments.exchange_of):
         new_grams = await _grams(uow, after)
     if (old.full_address, old.location, grams) == (new.full_address, new.location, new_grams):

@@ -15,6 +15,11 @@ from commerce_agent.application.services.orders.correction_pricing import (
     unpriced_parcel,
 )
 from commerce_agent.application.services.orders.correction_requests import resolve_request_ticket
+from commerce_agent.application.services.orders.shortages import (
+    Shortage,
+    find_shortages,
+    require_not_sold_out,
+)
 from commerce_agent.application.services.payments.applications import (
     carry_receipts,
     complete_sale,
@@ -32,8 +37,9 @@ from commerce_agent.application.tasks import check_task, correction_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.entities.orders.errors import NoRequestWaiting
-from commerce_agent.domain.services.catalogue.line_prices import units_by_product
+from commerce_agent.domain.services.catalogue.line_prices import Quantities
 from commerce_agent.domain.services.catalogue.price_sheets import offer_on
+from commerce_agent.domain.services.catalogue.stock_use import content_of, stock_used
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.optimistic_lock import expect_version
@@ -56,7 +62,7 @@ from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.domain.value_objects.pricing import Refunds
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
@@ -76,6 +82,8 @@ class Correction:
     notify: bool | None = None
     allows_exceptions: bool = False
     """Lead times and the delivery area give warnings instead of errors."""
+    corrects_stock: bool = False
+    """Staff were warned of a `Shortage`, and have the goods. A count that is too low is raised."""
 
     def start_warnings(self) -> Warnings | None:
         return [] if self.allows_exceptions else None
@@ -92,6 +100,7 @@ class CorrectedOrder:
     offer: ShippingOffer | None = None
     """The couriers' rates, if they were asked."""
     warnings: Sequence[Invalid] = ()
+    shortages: Sequence[Shortage] = ()
 
     @property
     def previous_total(self) -> Money:
@@ -139,10 +148,10 @@ class CorrectionService:
             variant_ids = [variant.id for _, variant in variants]
             customer = await uow.price_lists.prices_for(order.customer_id, variant_ids)
 
-        ordered = units_by_product(order.lines)
+        ordered = Quantities.of(order.lines)
         offers = {}
         for product_id, variant in variants:
-            units = ordered[product_id] + 1
+            units = ordered.steps(product_id, variant.unit) + variant.unit.steps
             kept = offer_on(terms.sheets, variant.id, units)
             offers[variant.id] = kept or offer(variant, customer, units)
         return offers
@@ -169,9 +178,15 @@ class CorrectionService:
             surplus = 0
             if wanted.expected_total not in (None, after.total.amount):
                 raise RecapOutdated("A price or fee has changed. Check the new total.")
+
+            shortages = await find_shortages(uow, after, had=order)
+            if wanted.corrects_stock:
+                _require_on_sale(shortages)
+            elif shortages:
+                await require_not_sold_out(uow, after, had=order)
             if changed:
                 await _require_free(uow, order, after, changed)
-                surplus = await _apply(uow, order, after, changed, actor=wanted.actor, at=at)
+                surplus = await _apply(uow, order, after, changed, wanted, at=at)
             is_answer = wanted.request is None or wanted.answers_request
             if is_answer:
                 order.approve_request()
@@ -183,7 +198,12 @@ class CorrectionService:
             if not is_trial:
                 await uow.commit()
         return CorrectedOrder(
-            order=order, before=before, changed=changed, surplus=money, warnings=warnings or ()
+            order=order,
+            before=before,
+            changed=changed,
+            surplus=money,
+            warnings=warnings or (),
+            shortages=shortages,
         )
 
 
@@ -205,7 +225,7 @@ async def _require_free(
 ) -> None:
     """Raise `OrderNotCorrectable` if a booking or money under way relies on what would change."""
     has_new_total = after.total != order.total
-    has_other_goods = units_by_product(after.lines) != units_by_product(order.lines)
+    has_other_goods = Quantities.of(after.lines) != Quantities.of(order.lines)
     is_other_parcel = has_other_goods or {"recipient", "address", "shipping"} & set(changed)
     if (has_new_total or is_other_parcel) and await uow.shipments.find_live(order.id):
         raise OrderNotCorrectable(
@@ -229,10 +249,28 @@ async def _require_free(
         )
 
 
+def _require_on_sale(shortages: Sequence[Shortage]) -> None:
+    """Refuse to raise a count that is off sale: its goods may have moved to a replacement."""
+    for shortage in shortages:
+        if not shortage.is_on_sale:
+            text = Detail(
+                "%(name)s is no longer on sale. For more of it, add a variant that is on sale.",
+                name=shortage.name,
+            )
+            raise OrderNotCorrectable(text, reason="off_sale")
+
+
 async def _apply(
-    uow: UnitOfWork, order: Order, after: Order, changed: Sequence[str], *, actor: str, at: datetime
+    uow: UnitOfWork,
+    order: Order,
+    after: Order,
+    changed: Sequence[str],
+    wanted: Correction,
+    *,
+    at: datetime,
 ) -> int:
     """Make the order like ``after``, and return the money that it no longer needs."""
+    actor = wanted.actor
     before = replace(order)
     tenant = await uow.tenants.get(order.tenant_id)
     await uow.stock.lock(order, after)
@@ -248,7 +286,7 @@ async def _apply(
     )
     if (order.lines, order.charges) != (before.lines, before.charges):
         refit_refunds(order)
-    await _move_stock(uow, before, order)
+    await _move_stock(uow, before, order, corrects_stock=wanted.corrects_stock)
     if order.used_voucher and not before.used_voucher:
         await retake_voucher_use(uow, order, honour=True)
     for receipt, _ in await take_off(uow, order, surplus, actor=actor, at=at):
@@ -284,20 +322,21 @@ async def _use_surplus(uow: UnitOfWork, order: Order, *, actor: str, at: datetim
         await resolve_unapplied(uow, receipt, at=at)
 
 
-async def _move_stock(uow: UnitOfWork, before: Order, after: Order) -> None:
-    """Give back and take again the variants whose units changed, or all if they are unsold now."""
-    moved = {
-        each.variant_id
-        for each in (*before.lines, *after.lines)
-        if before.units_of(each.variant_id) != after.units_of(each.variant_id)
-        or before.holds_stock != after.holds_stock
-    }
+async def _move_stock(
+    uow: UnitOfWork, before: Order, after: Order, *, corrects_stock: bool
+) -> None:
+    """Give back and take again the stock whose use changed, or all if the order is unsold now."""
+    old = stock_used(before.lines)
+    new = stock_used(after.lines)
+    moves_all = before.holds_stock != after.holds_stock
+    moved = {sku for sku in old | new if moves_all or old[sku] != new[sku]}
 
     def part(order: Order) -> Order:
-        lines = (each for each in order.refunds.remaining(order.lines) if each.variant_id in moved)
+        remaining = order.refunds.remaining(order.lines)
+        lines = (line for line in remaining if content_of(line).sku in moved)
         return replace(order, lines=tuple(lines), refunds=Refunds())
 
     await (uow.stock.release if before.holds_stock else uow.stock.put_back)(part(before))
-    await uow.stock.reserve(part(after), had=before)
+    await uow.stock.reserve(part(after), had=before, corrects_stock=corrects_stock)
     if not after.holds_stock:
         await uow.stock.consume(part(after))

@@ -10,6 +10,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import WALK_IN_NAMES, Customer
 from commerce_agent.domain.entities.order import BadOrder, Order
 from commerce_agent.domain.value_objects.ids import WALK_IN
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 
 
 async def add_walk_in_customer(uow: UnitOfWork) -> None:
@@ -20,6 +21,12 @@ async def add_walk_in_customer(uow: UnitOfWork) -> None:
         name = WALK_IN_NAMES[tenant.language]
         uow.customers.add(Customer(id=WALK_IN, tenant_id=tenant.id, name=name))
         await uow.flush()
+
+
+async def tab_method(uow: UnitOfWork) -> PaymentMethod | None:
+    """Return how a tab can be paid from home, so that a request names it and a proof finds it."""
+    tenant = await uow.tenants.get(uow.tx.tenant_id)
+    return next((method for method in tenant.payment_settings.methods if method.needs_proof), None)
 
 
 async def pay_and_hand_over(

@@ -10,6 +10,7 @@ from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.tasks import instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.orders.guards import CannotRequestRest, require_rest_due
@@ -24,6 +25,13 @@ from shared.kernel.ids import TenantId
 class BadDueDate(Invalid):
     code = "bad_due_date"
     message = "The due date must be between today and a year from now."
+
+
+def require_due_date(due_at: datetime, tenant: Tenant, *, at: datetime) -> None:
+    """Raises `BadDueDate`."""
+    latest = at + timedelta(days=MAX_DUE_DAYS + 1)
+    if not start_of_day(at, tenant.timezone) <= due_at <= latest:
+        raise BadDueDate(field="due_at")
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,9 +96,7 @@ class DepositService:
             at = await uow.now()
             tenant = await uow.tenants.get(tenant_id)
             if due_at is not None and due_at != order.due_at:
-                latest = at + timedelta(days=MAX_DUE_DAYS + 1)
-                if not start_of_day(at, tenant.timezone) <= due_at <= latest:
-                    raise BadDueDate(field="due_at")
+                require_due_date(due_at, tenant, at=at)
                 await resolve_overdue(uow, order, at=at)
             term = tenant.payment_settings.deposits.term
             order.allow_collect_later(at=at, due_at=due_at, term=term, actor=actor)

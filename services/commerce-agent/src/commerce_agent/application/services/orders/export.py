@@ -29,6 +29,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of
 from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.reports.period import Period
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
@@ -64,8 +65,9 @@ class OrderExport:
         self, tenant_id: TenantId, which: OrderFilter, form: SheetFormat
     ) -> AsyncIterator[bytes]:
         """Stream the matching orders, the latest first. Times are in the shop's time zone."""
-        pages = self._pages(tenant_id, replace(which, include_tests=False))
-        return self.files.write(form, COLUMNS, pages)
+        # An opening balance's row has all of a receipt that paid sales too.
+        exported = replace(which, include_tests=False, include_opening_balances=True)
+        return self.files.write(form, COLUMNS, self._pages(tenant_id, exported))
 
     def export_booked(
         self, tenant_id: TenantId, period: Period, form: SheetFormat
@@ -120,8 +122,11 @@ def _cells(overview: OrderOverview, zone: ZoneInfo) -> Mapping[str, Value]:
         "status": "reversed" if order.is_reversed else order.status.value,
         "customer": overview.customer_name,
         "phone": overview.customer_phone,
-        "items": "; ".join(f"{line.quantity} × {line.label}" for line in order.lines),
-        "quantity": sum(line.quantity for line in order.lines),
+        "items": "; ".join(
+            f"{line.unit.format(line.quantity, Language.ENGLISH)} × {line.label}"
+            for line in order.lines
+        ),
+        "quantity": sum(line.unit.to_units(line.quantity) for line in order.lines),
         "subtotal": in_major_units(order.subtotal),
         "shipping_fee": in_major_units(Money(shipping, order.currency)),
         "other_charges": in_major_units(Money(other, order.currency)),

@@ -1,11 +1,12 @@
 """Order lines against the catalogue: adding items, filling a basket, and current prices."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from datetime import datetime
 from enum import StrEnum
 
-from commerce_agent.application.services.order_terms import todays_sheet
+from commerce_agent.application.services.order_terms import products_in, todays_sheet
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.order import (
@@ -26,14 +27,21 @@ from commerce_agent.domain.services.catalogue.option_choice import (
     choose_options,
     requests_for,
 )
+from commerce_agent.domain.services.catalogue.stock_use import sellable_beside
 from commerce_agent.domain.services.customer_texts.storefront import (
     item_name,
     lettering,
     option_name,
+    read_option_line,
+    read_quantity,
 )
 from commerce_agent.domain.services.orders.corrections import merged_lines
 from commerce_agent.domain.services.orders.terms import require_minimums
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
+from commerce_agent.domain.value_objects.catalogue.units import (
+    QuantityNotInSteps,
+    UnreadableQuantity,
+)
 from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, LineId, ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from shared.kernel.cart import Cart, CartItem, CartOrigin
@@ -107,7 +115,7 @@ async def change_lines(uow: UnitOfWork, order: Order, changes: Sequence[ItemChan
             added.append(OrderItem(quantity=1).changed(change))
             continue
         line = order.line(change.line_id)
-        item = OrderItem.of(line).changed(change)
+        item = await _changed_item(uow, line, change)
         if item.quantity and replace(item, quantity=line.quantity) == OrderItem.of(line):
             limit = await max_units(uow, order, line.product_id)
             order.set_quantity(line.id, item.quantity, most=limit, at=await uow.now())
@@ -119,6 +127,20 @@ async def change_lines(uow: UnitOfWork, order: Order, changes: Sequence[ItemChan
         if item.quantity:
             await add_to(uow, order, item)
     await price_basket(uow, order)
+
+
+async def _changed_item(uow: UnitOfWork, line: OrderLine, change: ItemChange) -> OrderItem:
+    """Apply a change to a line. Without a quantity, another variant gets the same whole units.
+
+    Raises `ProductNotFound`, `VariantNotFound`, `QuantityNotInSteps`.
+    """
+    item = OrderItem.of(line).changed(change)
+    if change.quantity is not None or change.variant_id is None or item.is_custom:
+        return item
+
+    product = await uow.products.get(item.product_id)
+    unit = product.variant(item.variant_id).unit
+    return replace(item, quantity=unit.to_steps(line.unit.to_units(line.quantity)))
 
 
 async def _line_for(uow: UnitOfWork, item: OrderItem) -> OrderLine:
@@ -134,17 +156,17 @@ async def _line_for(uow: UnitOfWork, item: OrderItem) -> OrderLine:
 
 
 async def max_units(uow: UnitOfWork, order: Order, product_id: ProductId) -> int:
-    """Return the most units of one variant of a product that the order may have."""
+    """Return the most whole units of one variant of a product that the order may have."""
     tenant = await uow.tenants.get(order.tenant_id)
     if product_id == CUSTOM_PRODUCT:
         return tenant.selling.most_per_line
     product = await uow.products.get(product_id)
-    steps = (step for variant in product.variants for step in variant.quantity_prices)
-    return tenant.selling.max_units(product.min_quantity, steps)
+    return tenant.selling.max_units_of(product)
 
 
 async def price_basket(uow: UnitOfWork, order: Order) -> None:
     """Apply quantity prices and the customer's price list after a change to the lines."""
+    order.follow_packaging(await products_in(uow, order))
     order.apply_prices((await todays_sheet(uow, order)).lower)
 
 
@@ -164,15 +186,23 @@ async def reprice(uow: UnitOfWork, order: Order, *, at: datetime) -> tuple[Price
                 Detail("%(name)s is not on sale any more", name=line.name), sku=line.sku
             )
         options[line.id] = _current_options(product, line) if order.is_open else line.options
+    order.follow_packaging(await products_in(uow, order))
     sheet = await todays_sheet(uow, order)
     return order.reprice(
-        sheet.regular, at=at, options=options, lower=sheet.lower, surcharges=sheet.surcharges
+        sheet.regular,
+        at=at,
+        options=options,
+        lower=sheet.lower,
+        surcharges=sheet.surcharges,
+        packs=sheet.packs,
     )
 
 
 def _current_options(product: Product, line: OrderLine) -> tuple[ChosenOption, ...]:
     try:
-        return choose_options(product.option_groups, requests_for(line.options))
+        return choose_options(
+            product.option_groups, requests_for(line.options), steps=line.unit.steps
+        )
     except UnknownOption as error:
         detail = Detail("an option of %(name)s is not on sale any more", name=line.name)
         raise NotForSale(detail, sku=line.sku, **error.data) from error
@@ -205,11 +235,15 @@ async def corrected_lines(
         kept = replace(line, quantity=left.get(line.id, 0))
         wanted.append((line.id, await _changed(uow, kept, by_line.get(line.id, ItemChange()))))
     wanted += [(None, await _changed(uow, None, each)) for each in changes if not each.line_id]
+    wanted = [(place, _with_unit_as_sold(line, order, products)) for place, line in wanted]
+
     after = replace(order, lines=merged_lines(order, wanted))
     for line in after.lines:
         order.require_currency(line.unit_price)
         maximum = await max_units(uow, order, line.product_id)
-        if after.units_of(line.variant_id) > max(maximum, order.units_of(line.variant_id)):
+        if after.units_of(line.variant_id) > max(
+            maximum * line.unit.steps, order.units_of(line.variant_id)
+        ):
             raise BadQuantity(most=maximum)
     touched = {each.product_id for each in set(after.lines) ^ set(order.lines)}
     require_minimums(
@@ -219,10 +253,21 @@ async def corrected_lines(
     return after.lines
 
 
+def _with_unit_as_sold(
+    line: OrderLine, order: Order, products: Mapping[ProductId, Product]
+) -> OrderLine:
+    """Keep the order's name of a unit that was renamed since, so that its lines count together."""
+    for sold in order.catalogue_lines:
+        unit_today = products[sold.product_id].variant(sold.variant_id).unit
+        if (sold.product_id, unit_today) == (line.product_id, line.unit):
+            return replace(line, unit=sold.unit)
+    return line
+
+
 async def _changed(uow: UnitOfWork, line: OrderLine | None, change: ItemChange) -> OrderLine:
     """Apply a change to a line, or to none."""
     old = OrderItem.of(line) if line else OrderItem(quantity=1)
-    item = old.changed(change)
+    item = await _changed_item(uow, line, change) if line else old.changed(change)
     if item.quantity < (0 if line else 1):
         raise BadQuantity
     if line and (not item.quantity or replace(item, quantity=old.quantity) == old):
@@ -245,6 +290,8 @@ class Shortfall(StrEnum):
     """The customer has to choose a variant or an option."""
     UNCLEAR = "unclear"
     """Its line in a basket message was edited, or the product has changed since."""
+    NOT_IN_STEPS = "not_in_steps"
+    """Its quantity is a fraction in which the variant is not sold."""
     OTHER_SHOP = "other_shop"
 
 
@@ -272,8 +319,12 @@ async def fill_from_cart(uow: UnitOfWork, order: Order, cart: Cart) -> FilledBas
         names=[each.name for each in cart.items if each.name],
         lock=False,
     )
-    match = _match_written if cart.origin is CartOrigin.STOREFRONT else _match
-    found = [match(each, products) for each in cart.items]
+    if cart.origin is CartOrigin.STOREFRONT:
+        tenant = await uow.tenants.get(order.tenant_id)
+        found = [_match_written(item, products, tenant.language) for item in cart.items]
+    else:
+        found = [_match(item, products) for item in cart.items]
+
     items = [each for each in found if isinstance(each, OrderItem)]
     trial = replace(order, lines=())
     left_out = await _add_all(uow, trial, items)
@@ -308,10 +359,13 @@ def _match(item: CartItem, products: Sequence[Product]) -> OrderItem | LeftOut:
     product, variant = found[0]
     if len(found) > 1:
         return LeftOut(product.name, Shortfall.NEEDS_CHOICE, product.id)
-    return OrderItem(product_id=product.id, variant_id=variant.id, quantity=item.quantity)
+    steps = variant.unit.to_steps(item.quantity)
+    return OrderItem(product_id=product.id, variant_id=variant.id, quantity=steps)
 
 
-def _match_written(item: CartItem, products: Sequence[Product]) -> OrderItem | LeftOut:
+def _match_written(
+    item: CartItem, products: Sequence[Product], language: str
+) -> OrderItem | LeftOut:
     """Find a line of a basket message. Its words must agree with its SKU, or neither is trusted."""
     found = _match(item, products)
     if isinstance(found, LeftOut):
@@ -319,17 +373,39 @@ def _match_written(item: CartItem, products: Sequence[Product]) -> OrderItem | L
         is_certain = found.product_id is not None or (item.sku and item.quantity >= 1)
         return found if is_certain else replace(found, reason=Shortfall.UNCLEAR)
     product = next(each for each in products if each.id == found.product_id)
-    name = item_name(product.name, product.variant(found.variant_id).name)
+    variant = product.variant(found.variant_id)
+    name = item_name(product.name, variant.name)
+    unclear = LeftOut(item.name, Shortfall.UNCLEAR, listed_name=name)
+    try:
+        units, written_name = read_quantity(item, variant.unit, language)
+        steps = variant.unit.to_steps(units)
+    except UnreadableQuantity:
+        return unclear
+    except QuantityNotInSteps:
+        return replace(unclear, reason=Shortfall.NOT_IN_STEPS)
+
+    options = _written_options(item.options, product)
+    is_renamed = item.sku and lettering(written_name) != lettering(name)
+    if steps < 1 or is_renamed or options is None:
+        return unclear
+    return replace(found, quantity=steps, options=options)
+
+
+def _written_options(lines: Sequence[str], product: Product) -> list[OptionRequest] | None:
+    """Read an item's option lines, and add up repeats. Returns ``None`` if one is unclear."""
     offered = {
         option_name(group.name, choice.name): OptionRequest(choice.name, group.name)
         for group in product.option_groups
         for choice in group.choices
     }
-    options = [_written_option(each, offered) for each in item.options]
-    is_renamed = item.sku and lettering(item.name) != lettering(name)
-    if item.quantity < 1 or is_renamed or None in options:
-        return LeftOut(item.name, Shortfall.UNCLEAR, listed_name=name)
-    return replace(found, options=list(filter(None, options)))
+    counts: Counter[OptionRequest] = Counter()
+    for line in lines:
+        count, name = (1, line) if line in offered else read_option_line(line)
+        option = _written_option(name, offered)
+        if option is None:
+            return None
+        counts[option] += count
+    return [replace(option, count=count) for option, count in counts.items()]
 
 
 def _written_option(written: str, offered: Mapping[str, OptionRequest]) -> OptionRequest | None:
@@ -355,10 +431,13 @@ async def _add_all(
 async def _add_available(
     uow: UnitOfWork, order: Order, item: OrderItem, variant: Variant
 ) -> Shortfall | None:
-    limit = await max_units(uow, order, item.product_id)
-    if variant.track_stock:
-        limit = min(variant.stock, limit)
+    limit = await max_units(uow, order, item.product_id) * variant.unit.steps
     quantity = min(item.quantity, limit - order.units_of(variant.id))
+
+    product = await uow.products.get(item.product_id)
+    sellable = sellable_beside(variant, product.variants, order.lines)
+    if sellable is not None:
+        quantity = min(quantity, sellable)
     if quantity < 1:
         return Shortfall.UNAVAILABLE
     try:

@@ -21,7 +21,7 @@ from shared.kernel.errors import Invalid
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordedSale:
-    """What staff agreed. The shop's limits, deposit rules and payment charges do not apply."""
+    """Staff's own terms. The shop's limits, deposit rules and payment charges do not apply."""
 
     actor: str
     agreed_at: datetime | None = None

@@ -5,6 +5,11 @@ from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
+from commerce_agent.application.services.channels.held_deadlines import (
+    NUMBER_RECHECK_DELAY,
+    is_waiting,
+    unheard_since,
+)
 from commerce_agent.application.services.orders.order_service import CUSTOMER
 from commerce_agent.application.services.orders.transitions import open_payment
 from commerce_agent.application.services.payment_questions import wait_for_staff
@@ -13,6 +18,7 @@ from commerce_agent.application.services.payments.endings import cancel_order
 from commerce_agent.application.services.payments.escalations import (
     escalate_failed_expiry,
     escalate_to_staff,
+    escalate_unheard_expiry,
     resolve_failed_expiry,
 )
 from commerce_agent.application.services.payments.proof_filing import (
@@ -84,15 +90,16 @@ class ReservationExpiry:
             if order is not None:
                 await follow_collection(uow, order)  # an earlier release may have changed it
                 await _wait_for_restore_review(uow, order)
+                waits_for_number = is_waiting(await unheard_since(uow, order), at)
                 await hold_for_unmatched(uow, order, at=at)
 
-                if order.is_overdue(at):
+                if order.is_overdue(at) and not waits_for_number:
                     payment = await open_payment(uow, order)
                     if payment is not None and is_answered is None:
                         return payment.id
                     await _end_or_extend(uow, order, payment, is_answered=bool(is_answered), at=at)
 
-                await _schedule_next_step(uow, order, at=at)
+                await _schedule_next_step(uow, order, waits_for_number=waits_for_number, at=at)
 
             uow.tx.finish_with_commit(claim)
             await uow.commit()
@@ -133,6 +140,8 @@ async def _end_or_extend(
         if order.is_overdue(at):  # a proof or a correction has moved it during the wait
             order.hold_until(until, at=at)
     else:
+        if await unheard_since(uow, order):
+            await escalate_unheard_expiry(uow, order)
         order.expire(at=at)
         await uow.stock.release(order)
         await report_unfiled(uow, order)
@@ -141,10 +150,14 @@ async def _end_or_extend(
         await resolve_failed_expiry(uow, order, at=at)
 
 
-async def _schedule_next_step(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+async def _schedule_next_step(
+    uow: UnitOfWork, order: Order, *, waits_for_number: bool, at: datetime
+) -> None:
     """Watch the order's proof of payment, and then its next expiry or else its balance."""
     await watch_proof(uow, order, at=at)
-    if order.holds_stock and order.expires_at is not None:
+    if waits_for_number:
+        await uow.tx.enqueue(replace(expiry_task(order), available_at=at + NUMBER_RECHECK_DELAY))
+    elif order.holds_stock and order.expires_at is not None:
         await uow.tx.enqueue(expiry_task(order))
     elif until := await _rest_waits_until(uow, order, at=at):
         await uow.tx.enqueue(replace(expiry_task(order), available_at=until))

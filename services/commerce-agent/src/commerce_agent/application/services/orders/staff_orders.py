@@ -10,6 +10,7 @@ from commerce_agent.application.services.orders.counter_sales import (
     add_walk_in_customer,
     hand_over_goods,
     pay_and_hand_over,
+    tab_method,
 )
 from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
 from commerce_agent.application.services.orders.recaps import show_counter_sale, show_order
@@ -18,7 +19,9 @@ from commerce_agent.application.services.orders.recorded_sales import (
     find_agreed_basket,
     show_recorded_sale,
 )
+from commerce_agent.application.services.orders.shortages import Shortage, find_shortages
 from commerce_agent.application.services.orders.transitions import confirm_order
+from commerce_agent.application.services.payments.applications import complete_sale
 from commerce_agent.application.services.payments.methods import require_method
 from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs
 from commerce_agent.application.services.vouchers import apply_voucher
@@ -67,7 +70,7 @@ class NewOrder:
     deposit: DepositRule | None = None
     """In place of the shop's and the products' rules. 100 percent asks for the total."""
     at_counter: bool = False
-    """The customer, who may be `WALK_IN`, pays by ``payment_method`` and takes the goods now."""
+    """The customer, who may be `WALK_IN`, takes the goods now, and pays unless ``on_credit``."""
     paid_into: str | None = None
     """The bank account of a transfer at the counter."""
     recorded: RecordedSale | None = None
@@ -78,6 +81,27 @@ class NewOrder:
     pay_by: datetime | None = None
     is_handed_over: bool = False
     """The customer has the goods, and owes the total until a payment is recorded."""
+    corrects_stock: bool = False
+    """Staff were warned of a `Shortage`, and have the goods. A count that is too low is raised."""
+
+    @property
+    def is_paid_now(self) -> bool:
+        return self.at_counter and not self.on_credit
+
+    @property
+    def is_on_tab(self) -> bool:
+        return self.at_counter and self.on_credit
+
+    def on_tab(self) -> "NewOrder":
+        """Return it as a silent sale at the counter, which the customer pays later in any way."""
+        return replace(
+            self,
+            at_counter=True,
+            on_credit=True,
+            is_handed_over=True,
+            is_silent=True,
+            payment_method=None,
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,6 +141,12 @@ class StaffOrderService:
             order = await _start(uow, new, order_id=None, at=await uow.now())
             await _fill(uow, order, new, basket, warnings)
         return order
+
+    async def shortages(self, tenant_id: TenantId, quoted: Order) -> list[Shortage]:
+        """List the goods for which `place` needs ``corrects_stock``."""
+        async with self.uow(tenant_id) as uow:
+            original = await uow.orders.get(quoted.replaces) if quoted.replaces else None
+            return await find_shortages(uow, quoted, had=original)
 
     async def place(
         self,
@@ -169,8 +199,9 @@ class StaffOrderService:
                 notify=notify,
                 basket_id=basket_id,
                 placed_at=order.created_at,
+                corrects_stock=new.corrects_stock,
             )
-            if new.at_counter:
+            if new.is_paid_now:
                 if order.needs_proof and (basket or new.recorded):  # its payment approves them
                     await take_waiting_proofs(uow, order, basket_id=basket_id or order.id, at=at)
                 await pay_and_hand_over(
@@ -188,6 +219,10 @@ async def _set_time_to_pay(
     uow: UnitOfWork, order: Order, new: NewOrder, *, actor: str, at: datetime
 ) -> None:
     if order.status.is_paid:
+        return
+    if new.is_on_tab and not order.total.amount:
+        await uow.flush()  # the database follows the statuses one at a time
+        await complete_sale(uow, order, at=at)
         return
     if new.on_credit or new.is_handed_over:
         term = (await uow.tenants.get(order.tenant_id)).payment_settings.deposits.term
@@ -231,9 +266,10 @@ async def _start(
     uow: UnitOfWork, new: NewOrder, *, order_id: OrderId | None, at: datetime
 ) -> Order:
     tenant = await uow.tenants.get(uow.tx.tenant_id)
-    if not new.at_counter:
+    if not new.is_paid_now:
         require_real_customer(new.customer_id)
-    elif new.replaces or (new.delivery != PICK_UP and not new.recorded):
+    needs_delivery = new.delivery != PICK_UP and not new.recorded
+    if new.at_counter and (new.replaces or needs_delivery):
         raise BadOrder("A sale at the counter has no delivery, and replaces no order.")
     if new.customer_id != WALK_IN:  # which a shop's first quote does not find yet
         await uow.customers.get(new.customer_id)
@@ -274,7 +310,10 @@ async def _fill(
     order.set_delivery(new.delivery)
     order.set_note(new.note)
     await _adjust(uow, order, new)
-    order.set_payment_method(_payment_method(new, (agreed_basket or order).payment_method))
+    if new.is_on_tab:
+        order.set_payment_method(await tab_method(uow))
+    else:
+        order.set_payment_method(_payment_method(new, (agreed_basket or order).payment_method))
     if new.recorded:
         await show_recorded_sale(uow, order, new.recorded, at=at, warnings=warnings)
     elif new.at_counter:

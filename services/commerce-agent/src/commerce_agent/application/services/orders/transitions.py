@@ -3,26 +3,25 @@
 Each runs in the caller's transaction.
 """
 
-from dataclasses import replace
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.services.order_numbers import allocate_number
+from commerce_agent.application.services.order_timers import schedule_expiry
 from commerce_agent.application.services.orders.changes import PLATFORM, find_replaced
+from commerce_agent.application.services.orders.shortages import require_not_sold_out
 from commerce_agent.application.services.payments.applications import (
     carry_receipts,
     complete_sale,
     release_receipts,
 )
 from commerce_agent.application.services.payments.endings import cancel_order
-from commerce_agent.application.services.payments.escalations import (
-    resolve_overdue,
-)
+from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.methods import require_current_payment_terms
 from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.vouchers import take_voucher_use
-from commerce_agent.application.tasks import expiry_task, notification_task
+from commerce_agent.application.tasks import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import CancellationRequest, Order, RecapOutdated
 from commerce_agent.domain.entities.payment import Payment
@@ -56,12 +55,14 @@ async def confirm_order(
     notify: bool = True,
     basket_id: OrderId | None = None,
     placed_at: datetime | None = None,
+    corrects_stock: bool = False,
 ) -> None:
     """Number the order, reserve its stock, and schedule its reminder and expiry.
 
     An order that it replaces is cancelled first. With ``notify``, the customer is told of a change
     that they did not confirm in the chat. ``basket_id`` is the basket that a staff order replaces.
-    ``placed_at`` is the time of a sale that is recorded afterwards.
+    ``placed_at`` is the time of a sale that is recorded afterwards. With ``corrects_stock``, staff
+    hold the goods, so neither a count nor "sold out today" stops the order.
 
     A yes from the chat that `needs_approval` leaves a basket that waits for staff.
     Raises as `OrderService.confirm` does.
@@ -69,6 +70,8 @@ async def confirm_order(
     tenant = await uow.tenants.get(order.tenant_id)
     replaced = await find_replaced(uow, order)
     await _require_confirmable(uow, tenant, order, replaced, in_chat=in_chat)
+    if not corrects_stock:
+        await require_not_sold_out(uow, order, had=replaced)
     if in_chat and needs_approval(order, tenant.payment_settings.deposits, replaced):
         order.request_approval(agreed, at=at, note=note, scheduled_for=scheduled_for)
         return
@@ -90,7 +93,7 @@ async def confirm_order(
         scheduled_for=scheduled_for,
         placed_at=placed_at,
     )
-    await uow.stock.reserve(order)
+    await uow.stock.reserve(order, corrects_stock=corrects_stock)
     await take_voucher_use(uow, order, at=placed_at or at)
 
     if replaced is not None:
@@ -167,17 +170,6 @@ async def _await_payment(
         await process_rest(uow, order, at=at)
     elif not order.is_recorded:
         await schedule_expiry(uow, tenant, order, deadline=at + hold)
-
-
-async def schedule_expiry(
-    uow: UnitOfWork, tenant: Tenant, order: Order, *, deadline: datetime
-) -> None:
-    """Enqueue the end of an unpaid order's reservation, and the reminder before ``deadline``."""
-    await uow.tx.enqueue(expiry_task(order))
-    selling = replace(tenant.selling, hold=tenant.hold(order.payment_method))
-    remind_at = selling.reminder_at(deadline)
-    if remind_at is not None and not order.is_paid_at_hand_over:
-        await uow.tx.enqueue(notification_task(NotificationKind.REMINDER, order.id, at=remind_at))
 
 
 def _carry_credit(replaced: Order, order: Order, *, in_chat: bool, at: datetime) -> None:

@@ -12,6 +12,7 @@ from commerce_agent.application.services.payments.applications import (
     close_outdated_links,
 )
 from commerce_agent.application.services.payments.cod.credits import replace_credits
+from commerce_agent.application.services.payments.cod.left_over import require_held
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     escalate_unapplied,
@@ -33,6 +34,7 @@ from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.payments.near_amounts import accept_near
 from commerce_agent.domain.services.payments.receipt_shares import (
     BadFee,
     ReceiptShare,
@@ -61,6 +63,8 @@ class ReceiptOptions(TypedDict, total=False):
     """The account that it counts in, for a parcel that a courier's payout settles."""
     fee: Money | None
     """What a courier or a bank kept. It pays the order like the amount, and is written off."""
+    accept_near: bool
+    """Let a near amount settle what is due. It then counts as no part and no surplus."""
     allow_partial: bool
     """Book less than is due. The deposit that was asked for does not need it."""
     waive_rest: str
@@ -74,7 +78,7 @@ class ReceiptOptions(TypedDict, total=False):
     expected_receipts: int | None
     """How many payments the caller saw on the first order, to stop a repeat."""
     notify: bool
-    """Whether the customer is told. By default, the order decides."""
+    """True if the customer is told. By default, the order decides."""
     bank_line: BankLine
     """The line that it is booked from, which the caller has locked and will link."""
     is_simulated: bool
@@ -100,11 +104,13 @@ async def book_receipts(
     if expected is not None:
         receipts = await uow.payments.receipts_of(orders[0].id)
         expect_version(len(receipts), expected)
+    if not (options.get("as_unapplied") or "courier_account_id" in options):
+        await require_held(uow, claims, Money(_with_fee(amount, options), amount.currency))
     details, line = await _receipt_details(uow, orders[0], method, amount, actor, options)
 
     if not options.get("as_unapplied"):
-        await _update_credits(uow, claims, amount, options.get("fee"))
-    shares = _shares(claims, amount, options)
+        await _update_credits(uow, claims, amount, options)
+    shares = _shares(claims, method, amount, options)
     unapplied = amount.amount - sum(share.money for share in shares)
     first_orders = _first_order_by_customer(orders, unapplied=unapplied)
     if not any(order.proof_at for order in orders):
@@ -151,12 +157,21 @@ async def _receipt_details(
 
 
 async def _update_credits(
-    uow: UnitOfWork, claims: Sequence[tuple[Order, Money | None]], amount: Money, fee: Money | None
+    uow: UnitOfWork,
+    claims: Sequence[tuple[Order, Money | None]],
+    amount: Money,
+    options: ReceiptOptions,
 ) -> None:
     """Replace or drop the credits of returns, which decide what each order still owes."""
     for order, _ in claims:
         await replace_credits(uow, order)
-    await drop_paid_credits(uow, claims, amount.amount + (fee.amount if fee else 0))
+    money = _with_fee(amount, options)
+    await drop_paid_credits(uow, claims, money, accept_near=options.get("accept_near", False))
+
+
+def _with_fee(amount: Money, options: ReceiptOptions) -> int:
+    fee = options.get("fee")
+    return amount.amount + (fee.amount if fee else 0)
 
 
 def _first_order_by_customer(orders: Sequence[Order], *, unapplied: int) -> list[Order]:
@@ -207,7 +222,12 @@ async def _find_bank_line(
     if order.is_test or details.courier_account_id or details.method is ManualMethod.CASH:
         return None
     line = await bank_links.find_transfer(
-        uow, amount.amount, details.method, details.paid_into or "", details.paid_at
+        uow,
+        amount.amount,
+        details.method,
+        details.paid_into or "",
+        details.paid_at,
+        placed_at=order.confirmed_at,
     )
     has_seen_receipts = options.get("expected_receipts") is not None
     if line or has_seen_receipts:
@@ -222,7 +242,10 @@ async def _find_bank_line(
 
 
 def _shares(
-    claims: Sequence[tuple[Order, Money | None]], amount: Money, options: ReceiptOptions
+    claims: Sequence[tuple[Order, Money | None]],
+    method: ManualMethod,
+    amount: Money,
+    options: ReceiptOptions,
 ) -> list[ReceiptShare]:
     """Check that the orders can take the money, and divide it. Unapplied money has no shares."""
     first = claims[0][0]
@@ -240,6 +263,8 @@ def _shares(
         require_payable(order)
         if order.is_test != first.is_test:
             raise BadReceipt("Test orders and real orders cannot share money.", field="orders")
+    if options.get("accept_near"):
+        claims = accept_near(claims, _with_fee(amount, options), method)
     is_deposit = len(claims) == 1 and amount == first.due_now
     return share_receipt(
         claims,

@@ -5,6 +5,7 @@ from datetime import datetime
 from commerce_agent.application.ports.payments.gateway import PaymentItem, PaymentPage
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import in_pieces
 from commerce_agent.domain.entities.payment import Payment
 
 
@@ -19,7 +20,7 @@ def payment_page(
             unit_price=line.unit_price,
             quantity=line.quantity,
         )
-        for line in order.lines
+        for line in map(in_pieces, order.lines)
     ]
     charges = [
         PaymentItem(

@@ -2,12 +2,14 @@
 
 import random
 from collections import Counter
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Final
 
 from commerce_agent.application.services.bank_links import follow_correction, release_entry
 from commerce_agent.application.services.payments.applications import (
+    close_outdated_links,
     lock_orders,
     note_kept_fees,
     reopen_order,
@@ -28,13 +30,22 @@ from commerce_agent.application.services.payments.receipts import (
 from commerce_agent.application.tasks import reversal_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
+from commerce_agent.domain.services.payments.near_amounts import (
+    NearRange,
+    divide,
+    near_receipt,
+    near_shares,
+    near_sum,
+    round_order,
+)
 from commerce_agent.domain.services.payments.remittances import trace_remittance
 from commerce_agent.domain.services.returns import shows_delivery
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.ids import WALK_IN, OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
-from shared.kernel.errors import Conflict, Detail
+from shared.kernel.errors import Conflict, Detail, Invalid
 from shared.kernel.money import Money
 
 _PART_OF_PAYOUT: Final = Detail(
@@ -57,6 +68,13 @@ class SeveralPayments(Conflict):
 class CannotCorrect(Conflict):
     code = "cannot_correct"
     message = "Only a recorded payment that is not reversed can be corrected."
+
+
+class NotNear(Invalid):
+    """``data['low']`` and ``data['high']`` are the least and the most that it can be."""
+
+    code = "not_near"
+    message = "This payment's amount cannot be corrected. Reverse it and record it again."
 
 
 def can_reverse(payment: Payment) -> bool:
@@ -144,35 +162,124 @@ async def correct_receipt(
     reason: str,
     actor: str,
     rng: random.Random,
+    amount: Money | None = None,
 ) -> Payment:
-    """Reverse a receipt and enter its money again with other details. Its orders do not change.
+    """Reverse a receipt and enter its money again with other details, or as a near ``amount``.
 
+    Its orders keep their status.
     Its refunds move to the new receipt. One that named its own method and account keeps them.
     """
     if wrong.courier_account_id is not None:
         raise CannotCorrect(_PART_OF_PAYOUT)
     if not can_correct(wrong):
         raise CannotCorrect
-    was_paid_at = wrong.paid_at or wrong.created_at
-    details = await ReceiptDetails(
-        method=method or ManualMethod(wrong.method),
-        actor=actor,
-        note=wrong.note,
-        paid_at=paid_at or was_paid_at,
+    recorded = _details_of(wrong, actor)
+    details = await replace(
+        recorded,
+        method=method or recorded.method,
+        paid_at=paid_at or recorded.paid_at,
         paid_into=paid_into,
     ).checked(uow)
     if not paid_into and details.method == wrong.method:  # the shop may have closed it since
         details = replace(details, paid_into=wrong.paid_into)
-    before = wrong.method, wrong.paid_into, was_paid_at
-    if (details.method, details.paid_into, details.paid_at) == before:
+
+    order = await uow.orders.get(wrong.order_id)
+    order.require_currency(amount)
+    came = amount.amount if amount else wrong.balance.captured
+    if details == recorded and came == wrong.balance.captured:
         raise BadReceipt("Give another method, bank account or date.", field="method")
+    return await _enter_again(uow, wrong, details, came, reason=reason, rng=rng)
+
+
+async def correct_amounts(
+    uow: UnitOfWork,
+    receipts: Sequence[Payment],
+    total: int,
+    *,
+    actor: str,
+    rng: random.Random,
+    reason: str = "",
+) -> list[Payment]:
+    """Correct receipts so that they add up to a near ``total``, and return those that now stand.
+
+    The caller holds the locks of their orders. Raises `NotNear`.
+    """
+    orders = await lock_orders(uow, (key for receipt in receipts for key in receipt.order_ids))
+    ranges = [near_receipt(receipt, orders) for receipt in receipts]
+    _require_near(total, near_sum(ranges), receipts[0].balance.currency)
+
+    standing = []
+    for receipt, came in zip(receipts, divide(total, ranges), strict=True):
+        if came == receipt.balance.captured:
+            standing.append(receipt)
+            continue
+        details = _details_of(receipt, actor)
+        standing.append(await _enter_again(uow, receipt, details, came, reason=reason, rng=rng))
+    return standing
+
+
+def _details_of(receipt: Payment, actor: str) -> ReceiptDetails:
+    return ReceiptDetails(
+        method=ManualMethod(receipt.method),
+        actor=actor,
+        note=receipt.note,
+        paid_at=receipt.paid_at or receipt.created_at,
+        paid_into=receipt.paid_into,
+    )
+
+
+def _require_near(amount: int, near: NearRange, currency: str) -> None:
+    if amount in near:
+        return
+    if near.low == near.high:
+        raise NotNear(low=near.low, high=near.high)
+    text = Detail(
+        "Enter %(low)s to %(high)s. For another amount, reverse the payment and record it again.",
+        low=format_money(Money(near.low, currency), "en"),
+        high=format_money(Money(near.high, currency), "en"),
+    )
+    raise NotNear(text, low=near.low, high=near.high)
+
+
+async def _differences(uow: UnitOfWork, wrong: Payment, came: int) -> dict[OrderId, int]:
+    """Return what each order gains or loses if ``came`` is the right amount. Raises `NotNear`."""
+    shares = near_shares(wrong, await lock_orders(uow, wrong.order_ids))
+    _require_near(came, near_sum(shares.values()), wrong.balance.currency)
+    parts = zip(shares.items(), divide(came, list(shares.values())), strict=True)
+    return {order_id: part - near.exact for (order_id, near), part in parts if part != near.exact}
+
+
+async def _count_differences(uow: UnitOfWork, differences: Mapping[OrderId, int]) -> None:
+    """Let a paid order's total follow its money. A part-paid order's balance follows by itself."""
+    await uow.flush()  # the sale is entered again after its money
+    for order_id, difference in differences.items():
+        order = await uow.orders.get(order_id)
+        order.restore(difference)
+        if order.status.is_paid:
+            round_order(order, difference)
+        else:
+            await close_outdated_links(uow, order, at=await uow.now())
+
+
+async def _enter_again(
+    uow: UnitOfWork,
+    wrong: Payment,
+    details: ReceiptDetails,
+    came: int,
+    *,
+    reason: str,
+    rng: random.Random,
+) -> Payment:
+    """Replace a receipt by one with these details, for the amount that ``came``."""
+    actor = details.actor
+    differences = await _differences(uow, wrong, came)
     order = await uow.orders.get(wrong.order_id)
     at = await uow.now()
     refunds = wrong.withdraw_refunds(actor=actor)
     await uow.flush()  # the database lets no refunded payment be reversed
     repaid = wrong.withdraw_advances(actor=actor)
     borne = wrong.withdraw_fees(actor=actor)
-    applied = wrong.applied
+    applied = {key: part + differences.get(key, 0) for key, part in wrong.applied.items()}
     unapplied = wrong.balance.unapplied
     fees = wrong.kept_fees
     reason = optional_line(reason, field="reason", longest=limits.REASON)
@@ -188,8 +295,12 @@ async def correct_receipt(
     for refund in refunds:
         payment.move_refund(refund, actor=actor)
     payment.take_records_of(wrong)
-    await follow_correction(uow, wrong, payment)
+    await _count_differences(uow, differences)
+    await follow_correction(uow, wrong, payment, is_same_amount=not differences)
     await escalate_unapplied(uow, order, payment)
+    if differences and order.customer_id != WALK_IN:  # no event says that her spending changed
+        await uow.flush()
+        await uow.customers.count_orders([order.customer_id])
     return payment
 
 

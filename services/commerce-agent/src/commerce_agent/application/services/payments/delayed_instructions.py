@@ -1,10 +1,15 @@
 """Sends a customer a link or code outside a reply: after an outage, a change, or for a rest."""
 
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
+from commerce_agent.application.ports.conversations.notice_store import (
+    NoticeSource,
+    NoticeSubject,
+    WaitingNotice,
+)
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
@@ -12,7 +17,8 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
 )
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.notifications.orders import send_notice
+from commerce_agent.application.services.message_parts import text_parts, with_images
+from commerce_agent.application.services.notifications.notice import Notice, queue_notice
 from commerce_agent.application.services.notifications.send import how_to_pay
 from commerce_agent.application.services.payments.escalations import (
     escalate_no_way_to_pay,
@@ -27,6 +33,7 @@ from commerce_agent.application.services.payments.payment_service import (
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.changes import is_changeable
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
@@ -35,6 +42,11 @@ from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim, Postpone
 
 _RETRY_DELAY: Final = timedelta(seconds=15)
+_MIN_TIME_LEFT: Final = timedelta(minutes=10)
+"""Enough for a new link."""
+_EXTENSION: Final = timedelta(minutes=30)
+_MAX_WAIT: Final = timedelta(hours=2)
+"""After the time at which the promised link would have closed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,11 +98,22 @@ class DelayedInstructions:
             if order is None or not _awaits_payment(order):
                 return False
             attempts = await uow.payments.of_order(order_id)
-        if any(each.status is PaymentStatus.STARTING for each in attempts):
-            raise Postpone(_RETRY_DELAY)  # its own check repeats the request
+            for attempt in attempts:
+                if attempt.status is PaymentStatus.STARTING:
+                    _keep_payable(order, attempt, at=await uow.now())
+                    await uow.commit()
+                    raise Postpone(_RETRY_DELAY)  # its own check repeats the request
+
         async with self.uow(tenant_id) as uow:
             draft = await uow.orders.find_draft(order.customer_id)
         return draft is None or draft.replaces != order_id
+
+
+def _keep_payable(order: Order, attempt: Payment, *, at: datetime) -> None:
+    """Extend the reservation, so that the promised link can still be made after the outage."""
+    is_ending = order.can_expire and order.is_overdue(at + _MIN_TIME_LEFT)
+    if is_ending and at + _EXTENSION < attempt.closes_at + _MAX_WAIT:
+        order.hold_until(at + _EXTENSION, at=at)
 
 
 def _awaits_payment(order: Order) -> bool:
@@ -101,17 +124,42 @@ def _awaits_payment(order: Order) -> bool:
 async def _send(uow: UnitOfWork, conversation: Conversation, order: Order) -> None:
     if not _awaits_payment(order):
         return
-    attempts = await uow.payments.of_order(order.id)
-    payment = next((each for each in attempts if each.status is PaymentStatus.OPEN), None)
+    payment = await _open_payment(uow, order)
     if payment is None:
         await escalate_no_way_to_pay(uow, order, conversation)
         return
+
+    notice = await _write(uow, conversation, order, payment)
+    await queue_notice(uow, conversation, notice)
+    conversation.drop_attention(Attention.CANNOT_PAY)
+    await resolve_missing_account(uow, order, at=await uow.now())
+
+
+async def rewrite_payment_link(
+    uow: UnitOfWork, conversation: Conversation, waiting: WaitingNotice
+) -> Notice | None:
+    """Write the notice of the link or code that works now, if the order still has one."""
+    order = await uow.orders.get(waiting.record.source.order_ids[0])
+    payment = await _open_payment(uow, order) if _awaits_payment(order) else None
+    if payment is None or payment.closes_at <= await uow.now():
+        return None
+    return await _write(uow, conversation, order, payment)
+
+
+async def _open_payment(uow: UnitOfWork, order: Order) -> Payment | None:
+    attempts = await uow.payments.of_order(order.id)
+    return next((attempt for attempt in attempts if attempt.status is PaymentStatus.OPEN), None)
+
+
+async def _write(
+    uow: UnitOfWork, conversation: Conversation, order: Order, payment: Payment
+) -> Notice:
     tenant = await uow.tenants.get(order.tenant_id)
     now = await uow.now()
     language = await language_for(uow, conversation)
     instructions = how_to_pay(order, payment, language, timezone=tenant.timezone, now=now)
-    await send_notice(
-        uow, conversation, instructions.text, [instructions.image] if instructions.image else []
-    )
-    conversation.drop_attention(Attention.CANNOT_PAY)
-    await resolve_missing_account(uow, order, at=now)
+
+    images = [instructions.image] if instructions.image else []
+    parts = with_images(text_parts(instructions.text), images)
+    source = NoticeSource(NoticeSubject.PAYMENT_LINK, (order.id,))
+    return Notice(source, parts, has_instructions=True)

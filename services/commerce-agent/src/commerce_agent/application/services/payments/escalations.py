@@ -260,6 +260,11 @@ async def escalate_possible_proof(uow: UnitOfWork, order: Order) -> None:
     await _open_for_order(uow, order, "proof_possible")
 
 
+async def escalate_unheard_expiry(uow: UnitOfWork, order: Order) -> None:
+    """Open a ticket for an order that expires although its customer's messages may be missing."""
+    await _open_for_order(uow, order, "expired_unheard")
+
+
 async def escalate_unchecked_proof(uow: UnitOfWork, order: Order) -> None:
     """Open or reopen the ticket for a proof that has kept its order reserved for too long."""
     await _reopen(uow, await _open_for_order(uow, order, "proof_unchecked"))

@@ -1,7 +1,7 @@
 """Money that staff book themselves: receipts without a provider, waivers and moved money."""
 
 import random
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
@@ -36,6 +36,7 @@ from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.orders.guards import require_waivable
+from commerce_agent.domain.services.payments.debts import reached_by
 from commerce_agent.domain.services.payments.receipt_shares import require_within_due
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus
@@ -76,6 +77,7 @@ class ManualPaymentService:
             AmountTooLow, AmountTooHigh, BadFee, BadReceipt, CurrencyMismatch, BadText: bad input.
             OutOfStock: the order expired, and its items have been sold since.
             VoucherRefused: the order expired, and its voucher has been used up since.
+            PayoutTooHigh: its courier has already paid out a part of this money.
             VersionConflict: the order has other payments than expected.
         """
         [payment] = await self.record_many(
@@ -113,18 +115,21 @@ class ManualPaymentService:
         actor: str,
         amount: Money | None = None,
         method: ManualMethod | None = None,
+        other_debts: Sequence[Order] = (),
         **options: Unpack[ReceiptOptions],
     ) -> Payment:
         """Do as `record` in the caller's transaction, which `close_links` may follow.
 
         The defaults are what is outstanding, and the order's own method or else a transfer.
+        A surplus pays the ``other_debts`` of its customer in turn.
         """
         own = order.payment_method.manual_method if order.payment_method else None
         method = method or own or ManualMethod.BANK_TRANSFER
         amount = amount or (order.outstanding if order.outstanding.amount else order.total)
-        [payment] = await book_receipts(
-            uow, [(order, None)], method, amount, actor, options, self.rng
-        )
+        claims = [(debt, None) for debt in reached_by(amount.amount, [order, *other_debts])]
+        if len(claims) > 1:
+            options["allow_partial"] = True
+        [payment] = await book_receipts(uow, claims, method, amount, actor, options, self.rng)
         return payment
 
     async def book_total(self, uow: UnitOfWork, order: Order, *, actor: str) -> Payment:
@@ -261,10 +266,11 @@ class ManualPaymentService:
         paid_into: str | None = None,
         paid_at: datetime | None = None,
         reason: str = "",
+        amount: Money | None = None,
     ) -> Payment:
-        """Replace a recorded payment by one with another method, account or date, and return that.
+        """Replace a recorded payment by one with other details or a near amount, and return that.
 
-        Raises `PaymentNotFound`, `CannotCorrect`, `BadReceipt`, `BadText`.
+        Raises `PaymentNotFound`, `CannotCorrect`, `NotNear`, `BadReceipt`, `BadText`.
         """
         touched = await self._orders_of(tenant_id, payment_id)
         async with self.uow(tenant_id) as uow:
@@ -278,6 +284,7 @@ class ManualPaymentService:
                 reason=reason,
                 actor=actor,
                 rng=self.rng,
+                amount=amount,
             )
             await uow.commit()
         return payment

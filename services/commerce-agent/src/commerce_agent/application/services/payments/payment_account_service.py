@@ -61,6 +61,7 @@ class PaymentAccountSecrets:
             if account.webhook_secret_ciphertext is None
             else self._decrypt(account.webhook_secret_ciphertext, WEBHOOK_SECRET, account.id),
             uses_invoices=account.uses_invoices,
+            has_invoice_fallback=account.has_invoice_fallback,
         )
 
     def _decrypt(self, ciphertext: bytes, column: str, account_id: PaymentAccountId) -> str:
@@ -92,6 +93,7 @@ class PaymentAccountService:
         uses_invoices: bool = True,
         fee: int = 0,
         fee_percent: float = 0,
+        has_invoice_fallback: bool = True,
     ) -> PaymentAccount:
         """Connect a payment account.
 
@@ -118,6 +120,7 @@ class PaymentAccountService:
                 if webhook_secret is None
                 else _encrypt(cipher, WEBHOOK_SECRET, webhook_secret, account_id),
                 simulated_only=simulated_only,
+                has_invoice_fallback=has_invoice_fallback,
                 at=self.now(),
             )
             account.start_with_terms(
@@ -364,6 +367,7 @@ class PaymentAccountConnection:
             webhook_secret=webhook_secret,
             is_default=not any(each.is_default and each.is_production for each in others),
             uses_invoices=False,  # the console lists the webhooks that sessions need
+            has_invoice_fallback=False,
         )
         return problem
 

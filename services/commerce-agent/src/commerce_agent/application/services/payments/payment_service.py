@@ -13,6 +13,7 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
 )
 from commerce_agent.application.ports.turns.shop_agent import EffectKey
+from commerce_agent.application.services.channels.held_deadlines import add_lost_time_so_far
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.escalations import (
     escalate_missing_account,
@@ -392,6 +393,8 @@ async def _closing_time(uow: UnitOfWork, order: Order, at: datetime, *, is_first
         minimum = _TIME_TO_PAY_REST if order.is_on_credit else _MIN_TIME_TO_PAY
         return payment_deadline(tenant, at, max(tenant.selling.hold, minimum))
     min_expiry = at + _MIN_TIME_TO_PAY + _EXPIRY_MARGIN
+    if order.expires_at < min_expiry:
+        await add_lost_time_so_far(uow, order, at=at)
     if order.expires_at < min_expiry:
         if not is_first:
             raise PaymentTooLate

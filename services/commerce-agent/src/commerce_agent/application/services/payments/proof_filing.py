@@ -51,6 +51,7 @@ DIGEST: Final = "sha256"
 """The key of a stored file's hash, by which staff are warned of a receipt that is used twice."""
 
 _PROOF_TYPES: Final = ("image/jpeg", "image/png", "image/webp", "application/pdf")
+_DOWNLOAD_WAIT: Final = timedelta(minutes=5)
 _CLAIM_WINDOW: Final = timedelta(hours=1)
 """A file and the message beside it belong together if both are this recent."""
 
@@ -105,12 +106,17 @@ async def take_proof(
 
 
 async def hold_for_unmatched(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
-    """Keep an overdue order reserved until a day after a proof that staff may yet put on it."""
+    """Keep an overdue order reserved until a day after a proof that staff may yet put on it.
+
+    It also waits for a file that an outage keeps from being stored, which may be a proof.
+    """
     if not order.is_overdue(at) or order.called_off is not None:
         return
     proofs = await uow.unmatched_proofs.may_pay(order)
     if proofs and (until := proofs[-1].created_at + PROOF_WINDOW) > at:
         order.hold_until(until, at=at)
+    elif await uow.payment_proofs.is_downloading(order.customer_id):
+        order.hold_until(at + _DOWNLOAD_WAIT, at=at)
 
 
 async def report_unfiled(uow: UnitOfWork, order: Order) -> None:

@@ -22,6 +22,7 @@ from commerce_agent.domain.entities.payments.proof import (
     UnmatchedProof,
     WrongOrderForProof,
 )
+from commerce_agent.domain.services.payments.near_amounts import near_range
 from commerce_agent.domain.services.payments.proof_matching import due_by_transfer
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -48,32 +49,35 @@ class PaymentProofService:
         *,
         actor: str,
         amount: Money | None = None,
+        other_debts: Sequence[OrderId] = (),
         **options: Unpack[ReceiptOptions],
     ) -> Order:
         """Book the money of an order's waiting proofs, by default what the customer was asked for.
 
         If a COD customer has transferred all but the COD fee, that fee is waived, unless the
-        caller calls the money a part.
+        caller calls the money a part. A surplus pays the ``other_debts`` in turn.
 
         Raises `NoProofWaiting`, and as `ManualPaymentService.record` does.
         """
         async with self.uow(tenant_id) as uow:
-            order = await uow.orders.get(order_id)
+            orders = await lock_orders(uow, [order_id, *other_debts])
+            order = orders[order_id]
             if order.proof_at is None:
                 raise NoProofWaiting
             if order.due_now.amount and amount in (None, order.due_now):
                 amount = order.due_now
                 options["allow_partial"] = True
-            elif amount and amount == due_by_transfer(order) and not options.get("allow_partial"):
+            elif amount and _lacks_only_cod_fee(order, amount, options):
                 options["allow_partial"] = True
                 options["waive_rest"] = _NO_COD_FEE
             # Cash has no proof, so the customer of a cash or COD order has transferred instead.
             method = ManualMethod.BANK_TRANSFER if order.is_paid_at_hand_over else None
+            debts = [orders[debt_id] for debt_id in other_debts]
             await self.payments.book(
-                uow, order, actor=actor, amount=amount, method=method, **options
+                uow, order, actor=actor, amount=amount, method=method, other_debts=debts, **options
             )
             await uow.commit()
-        await self.payments.close_links(tenant_id, [order_id])
+        await self.payments.close_links(tenant_id, orders)
         return order
 
     async def reject(
@@ -132,6 +136,15 @@ class PaymentProofService:
             await close_proofs(uow, order, status, actor=actor, reason=reason)
             await uow.commit()
         return order
+
+
+def _lacks_only_cod_fee(order: Order, amount: Money, options: ReceiptOptions) -> bool:
+    due = due_by_transfer(order)
+    if due is None or options.get("allow_partial"):
+        return False
+    if options.get("accept_near"):
+        return amount.amount in near_range(due.amount, 0, due.currency)
+    return amount == due
 
 
 async def _lock_unmatched(uow: UnitOfWork, proof_id: MessageId) -> UnmatchedProof:

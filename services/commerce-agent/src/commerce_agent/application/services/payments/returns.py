@@ -10,11 +10,16 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.services.orders.return_credits import before_credit, drop_credits
+from commerce_agent.domain.services.payments.near_amounts import near_outstanding
 from shared.kernel.money import Money
 
 
 async def drop_paid_credits(
-    uow: UnitOfWork, claims: Sequence[tuple[Order, Money | None]], money: int
+    uow: UnitOfWork,
+    claims: Sequence[tuple[Order, Money | None]],
+    money: int,
+    *,
+    accept_near: bool = False,
 ) -> None:
     """Take back the provisional credits of orders that ``money`` pays in full.
 
@@ -25,7 +30,11 @@ async def drop_paid_credits(
         if order.refunds.amount_credited:
             drop_credits(copy, await uow.returns.of_order(order.id))
 
-    asked = sum((claim or uncredited[order].outstanding).amount for order, claim in claims)
+    enough = {
+        order: near_outstanding(copy).low if accept_near else copy.outstanding.amount
+        for order, copy in uncredited.items()
+    }
+    asked = sum(claim.amount if claim else enough[order] for order, claim in claims)
     for order, claim in claims:
         is_paid = claim.amount >= uncredited[order].outstanding.amount if claim else money >= asked
         if is_paid:

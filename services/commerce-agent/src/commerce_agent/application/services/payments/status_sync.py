@@ -243,14 +243,7 @@ class PaymentStatusSync:
                 return None
             at = await uow.now()
             if result.page is not None:
-                page = result.page
-                payment.open(
-                    url=page.url,
-                    provider_id=page.provider_id,
-                    page_token=page.page_token,
-                    code=page.code,
-                    at=at,
-                )
+                await _record_page(uow, payment, result.page, at)
             elif result.answer is not None:
                 answer = result.answer
                 if await _belongs_to_other_payment(uow, payment, answer):
@@ -372,6 +365,19 @@ async def _drop_code(
 
 def _reason(error: DomainError) -> str:
     return str(error.data.get("reason") or error.detail)
+
+
+async def _record_page(uow: UnitOfWork, payment: Payment, page: Transaction, at: datetime) -> None:
+    payment.open(
+        url=page.url,
+        provider_id=page.provider_id,
+        page_token=page.page_token,
+        code=page.code,
+        closes_at=page.closes_at,
+        at=at,
+    )
+    if page.is_invoice_fallback and payment.account_id is not None:
+        await uow.payment_accounts.record_invoice_fallback(payment.account_id)
 
 
 async def _record_rejection(

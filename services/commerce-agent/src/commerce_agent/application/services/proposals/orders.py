@@ -9,6 +9,7 @@ from commerce_agent.application.services.orders.staff_orders import NewOrder, Or
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
 from commerce_agent.domain.services.orders.agreed_prices import specially_priced
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.pricing import Adjustments
@@ -32,6 +33,8 @@ class Difference:
     computed: Money
     name: str = ""
     """The line's label, for a price."""
+    unit: Unit = NO_UNIT
+    """The line's unit. The prices are those of its step."""
 
 
 def new_order(
@@ -64,7 +67,7 @@ def new_order(
 def differences(proposed: ProposedOrder, order: Order) -> list[Difference]:
     """Compare what was said with the catalogue, the usual fee and the priced order."""
     found = [
-        Difference(DifferenceKind.PRICE, line.unit_price, usual, line.label)
+        Difference(DifferenceKind.PRICE, line.unit_price, usual, line.label, line.unit)
         for line, usual in specially_priced(order)
     ]
     amounts = (
@@ -100,7 +103,7 @@ def _items(lines: Sequence[ProposedLine]) -> list[OrderItem]:
 
 def _item(line: ProposedLine) -> OrderItem:
     if line.product_id is None or line.variant_id is None:
-        details = ", ".join(filter(None, (*(option.choice for option in line.options), line.note)))
+        details = ", ".join(filter(None, (*(option.label for option in line.options), line.note)))
         name = f"{line.name} ({details})" if details else line.name
         return OrderItem(
             name=name[: limits.NAME], unit_price=line.agreed_price, quantity=line.quantity

@@ -17,7 +17,11 @@ from commerce_agent.application.ports.turns.sent_questions import PendingRecap
 from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, AgentUnavailable
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.conversations.waiting import settle_waiting
-from commerce_agent.application.services.model_health.outage import open_model_ticket, record_outage
+from commerce_agent.application.services.model_health.outage import (
+    open_model_ticket,
+    record_outage,
+    suspect_model,
+)
 from commerce_agent.application.services.proposals.recaps import (
     has_newer_recap,
     is_of_recap,
@@ -45,11 +49,12 @@ from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import OrderId, TurnId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
+from shared.health.problems import ModelRole
 from shared.kernel.ids import ConversationId, new_id
 from shared.messaging.port import Claim, Postpone
 
 _WINDOW: Final = timedelta(days=8)
-"""How far a reading looks back from the chat's last message, and how long it is put off."""
+"""The period before a chat's last message that is read, and the longest delay of a reading."""
 _MAX_LINES: Final = 80
 _MAX_ORDERS: Final = 20
 _MAX_LISTED_VARIANTS: Final = 200
@@ -60,7 +65,7 @@ _RETRY_DELAY: Final = timedelta(minutes=5)
 
 @dataclass(frozen=True, slots=True)
 class _ChatVersion:
-    """What must be unchanged when a reading is stored."""
+    """The facts that must be unchanged when a reading is stored."""
 
     reading_due_at: datetime | None
     open_ids: frozenset[UUID]
@@ -160,12 +165,13 @@ class ReadingService:
 
         Raises `ReadingFailed` if the fault may be this chat's own.
         """
-        if not isinstance(error, AgentMisconfigured):
-            return
-        if error.cause not in FAULTS_BY_CODE:
-            raise ReadingFailed(error.detail) from error
         async with self.uow(claim.tenant_id) as uow:
-            await record_outage(uow, FAULTS_BY_CODE[error.cause], error)
+            if not isinstance(error, AgentMisconfigured):
+                await suspect_model(uow, ModelRole.CHAT, has_fallback=False)
+            elif error.cause in FAULTS_BY_CODE:
+                await record_outage(uow, FAULTS_BY_CODE[error.cause], error)
+            else:
+                raise ReadingFailed(error.detail) from error
             await uow.commit()
 
     async def _store(
@@ -220,7 +226,7 @@ async def _should_read(uow: UnitOfWork, conversation: Conversation) -> bool:
 def _still_counting(
     proposals: Sequence[Proposal], transcript: Sequence[TranscriptLine], asked: PendingRecap | None
 ) -> list[Proposal]:
-    """Return the earlier orders and payments, without those that have to be proposed anew."""
+    """Return the earlier orders and payments, without those that have to be proposed again."""
     changed = {
         each.id
         for each in proposals

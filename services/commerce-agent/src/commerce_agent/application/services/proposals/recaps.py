@@ -93,4 +93,5 @@ def _as_proposed_line(line: OrderLine) -> ProposedLine:
         variant_id=line.variant_id,
         options=tuple(requests_for(line.options)),
         note=line.note,
+        unit=line.unit,
     )

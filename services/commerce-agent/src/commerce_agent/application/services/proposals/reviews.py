@@ -1,4 +1,4 @@
-"""What accepting a proposal would record now, or why it cannot be accepted."""
+"""Previews the acceptance of a proposal, or names its obstacle."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -9,6 +9,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
     find_in_books,
     in_recording_order,
 )
+from commerce_agent.application.services.orders.shortages import Shortage, require_not_sold_out
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.proposals.orders import (
@@ -28,6 +29,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalWaits,
 )
 from commerce_agent.domain.entities.ticket import PLATFORM
+from commerce_agent.domain.services.payments.near_amounts import settles_in_full
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.errors import Conflict, DomainError, Invalid, NotFound
@@ -49,9 +51,12 @@ class ProposalReview:
     total: Money | None = None
     """The order's total, or the money that would be booked."""
     rest: Money | None = None
-    """What a part payment would leave due."""
+    """The amount that a part payment would leave due."""
     differences: Sequence[Difference] = ()
     warnings: Sequence[Invalid] = ()
+    shortages: Sequence[Shortage] = ()
+    corrects_stock: bool = False
+    """Too little stock gives ``shortages`` instead of a ``problem``."""
     problem: DomainError | None = None
     as_stated: "ProposalReview | None" = None
     """The order with a discount that gives the lower total which the chat names."""
@@ -88,7 +93,7 @@ class ProposalReviews:
     orders: StaffOrderService
 
     async def of_chat(
-        self, tenant_id: TenantId, conversation_id: ConversationId
+        self, tenant_id: TenantId, conversation_id: ConversationId, *, corrects_stock: bool = False
     ) -> list[ProposalReview]:
         """Review a chat's open proposals, in the order in which staff record them."""
         async with self.uow(tenant_id) as uow:
@@ -98,6 +103,7 @@ class ProposalReviews:
             unpriced = [
                 ProposalReview(
                     proposal=proposal,
+                    corrects_stock=corrects_stock,
                     customer_id=conversation.customer_id,
                     reading_due_at=conversation.reading_due_at,
                     books=await find_in_books(uow, proposal, conversation.customer_id),
@@ -153,8 +159,12 @@ class ProposalReviews:
             )
             async with self.uow(tenant_id) as uow:
                 await _require_same_basket(uow, proposed)
-                if proposed.replaces is None:  # a change may use the units that its original holds
+                # a change may use the units that its original holds
+                if proposed.replaces is None and not review.corrects_stock:
+                    await require_not_sold_out(uow, order)
                     await uow.stock.require_available(order)
+            if review.corrects_stock:
+                review = replace(review, shortages=await self.orders.shortages(tenant_id, order))
         except (Invalid, NotFound, Conflict) as error:
             return replace(review, problem=error)
         return review
@@ -189,6 +199,8 @@ def _review_payment(
     carried = order.adjustments.carried if sale else 0
     due = max(order.outstanding.amount - carried - sum(parts), 0)
     total = proposed.amount or Money(due, order.currency)
+    if settles_in_full([order], total.amount + carried + sum(parts), proposed.method):
+        due = total.amount
     rest = Money(due - total.amount, order.currency) if total.amount < due else None
     problem: DomainError | None = None
     if sale:

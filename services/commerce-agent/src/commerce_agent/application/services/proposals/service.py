@@ -4,6 +4,7 @@ import random
 from collections.abc import Callable, Collection, Mapping
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from typing import Unpack
 from uuid import UUID
 
@@ -15,8 +16,9 @@ from commerce_agent.application.services.conversations.recorded_proposals import
     find_in_books,
 )
 from commerce_agent.application.services.message_parts import text_parts
-from commerce_agent.application.services.notifications.orders import send_confirmation
+from commerce_agent.application.services.notifications.confirmations import send_confirmation
 from commerce_agent.application.services.orders.changes import OrderChanges
+from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.application.services.proposals.orders import new_order
@@ -39,6 +41,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalStatus,
     ProposalTotalChanged,
 )
+from commerce_agent.domain.services.payments.near_amounts import near_due_now
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId, UserId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.ids import TenantId
@@ -47,7 +50,7 @@ from shared.kernel.money import Money
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Acceptance:
-    """Who accepts a proposal, what they saw and what they chose."""
+    """A member's acceptance of a proposal, with what they saw and chose."""
 
     actor: str
     authorize: Callable[[ProposalReview, ManualMethod | None], None]
@@ -64,6 +67,8 @@ class Acceptance:
     """The customer has the goods, although the chat does not say so."""
     as_stated: bool = False
     """Record the lower total that the chat names."""
+    corrects_stock: bool = False
+    """As in `NewOrder`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,11 +87,16 @@ class ProposalService:
             proposal, _ = await _lock(uow, proposal_id)
         return proposal
 
-    async def review(self, tenant_id: TenantId, proposal_id: ProposalId) -> ProposalReview:
+    async def review(
+        self, tenant_id: TenantId, proposal_id: ProposalId, *, corrects_stock: bool = False
+    ) -> ProposalReview:
         """Raises `ProposalNotFound`, `ProposalOutdated`, `ProposalDecided`."""
         proposal = await self.get(tenant_id, proposal_id)
         proposal.require_open()
-        for review in await self.reviews.of_chat(tenant_id, proposal.conversation_id):
+        reviews = await self.reviews.of_chat(
+            tenant_id, proposal.conversation_id, corrects_stock=corrects_stock
+        )
+        for review in reviews:
             if review.proposal.id == proposal_id:
                 return review
         raise ProposalDecided
@@ -103,7 +113,7 @@ class ProposalService:
             ProposalTotalChanged: the total is not the one that staff saw.
             As `StaffOrderService.place` and `ManualPaymentService.record` do.
         """
-        review = await self.review(tenant_id, proposal_id)
+        review = await self.review(tenant_id, proposal_id, corrects_stock=acceptance.corrects_stock)
         if acceptance.as_stated and review.as_stated:
             review = review.as_stated
         content = review.proposal.content
@@ -128,7 +138,7 @@ class ProposalService:
     async def dismiss(
         self, tenant_id: TenantId, proposal_id: ProposalId, *, same_as: UUID | None = None
     ) -> Proposal:
-        """Close a proposal without recording it. An order's proposed payments end with it.
+        """Close a proposal without recording it. A new order's proposed payments end with it.
 
         ``same_as`` is the similar order or receipt that stands for it. The payments then go to
         that order. Raises `PossibleDuplicate` for any other id, and as `review` does.
@@ -149,9 +159,7 @@ class ProposalService:
             elif same_as is not None:
                 raise PossibleDuplicate
             else:
-                for other in await uow.proposals.of_conversation(conversation.id):
-                    if other is proposal or other.pays(proposal.id):
-                        other.close(ProposalStatus.DISMISSED, at=at)
+                await _dismiss(uow, proposal, at=at)
             await uow.commit()
         return proposal
 
@@ -170,7 +178,8 @@ class ProposalService:
         async with self.uow(tenant_id) as uow:
             proposal = await _lock_editable(uow, proposal_id)
             proposal.require_open()
-            wanted = [(await uow.orders.get(key), claim) for key, claim in claims.items()]
+            orders = await lock_orders(uow, claims)
+            wanted = [(orders[key], claim) for key, claim in claims.items()]
             [receipt] = await book_receipts(uow, wanted, method, amount, actor, options, self.rng)
             proposal.close(
                 ProposalStatus.EDITED, at=receipt.created_at, recorded_as=receipt.id, actor=actor
@@ -207,9 +216,10 @@ class ProposalService:
                 _require_new(await find_in_books(uow, proposal, customer_id), acceptance)
                 proposal.close(ProposalStatus.ACCEPTED, at=await uow.now(), actor=acceptance.actor)
                 await uow.commit()
+            new = new_order(proposed, customer_id, actor=acceptance.actor, notify=acceptance.notify)
             await self.reviews.orders.place(
                 tenant_id,
-                new_order(proposed, customer_id, actor=acceptance.actor, notify=acceptance.notify),
+                replace(new, corrects_stock=acceptance.corrects_stock),
                 actor=acceptance.actor,
                 order_id=OrderId(proposal.id),
                 expected_total=review.total.amount,
@@ -255,6 +265,7 @@ class ProposalService:
             options = ReceiptOptions(
                 paid_at=min(proposed.paid_at, at),  # a phone's clock can be ahead
                 paid_into=acceptance.paid_into,
+                accept_near=True,
                 allow_partial=True,
                 # staff were shown any equal transfer that the bank has confirmed
                 expected_receipts=len(await uow.payments.receipts_of(order.id)),
@@ -295,7 +306,7 @@ def _is_covered(order: Order, proposals: Collection[Proposal]) -> bool:
         for each in proposals
         if isinstance(each.content, ProposedPayment) and each.pays(order.id)
     )
-    return sum(each.amount for each in amounts) >= order.due_now.amount
+    return sum(each.amount for each in amounts) >= near_due_now(order).low
 
 
 def _require_new(books: InBooks, acceptance: Acceptance) -> None:
@@ -327,3 +338,18 @@ async def _lock(uow: UnitOfWork, proposal_id: ProposalId) -> tuple[Proposal, Con
     if conversation is None:
         raise ProposalNotFound
     return await uow.proposals.get(proposal_id), conversation
+
+
+async def _dismiss(uow: UnitOfWork, proposal: Proposal, *, at: datetime) -> None:
+    """Dismiss a proposal with its payments. Those of a change go to the order that stands."""
+    content = proposal.content
+    original_id = content.replaces if isinstance(content, ProposedOrder) else None
+    others = await uow.proposals.of_conversation(proposal.conversation_id)
+    payments = [other for other in others if other.pays(proposal.id)]
+
+    proposal.close(ProposalStatus.DISMISSED, at=at)
+    for payment in payments:
+        if original_id:
+            payment.move_payment(original_id)
+        else:
+            payment.close(ProposalStatus.DISMISSED, at=at)

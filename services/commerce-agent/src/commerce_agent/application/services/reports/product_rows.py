@@ -1,9 +1,34 @@
 """The rows of the reports on products that were sold or returned."""
 
 from dataclasses import dataclass, field
+from decimal import ROUND_UP, Decimal
+from typing import Any, TypedDict
 
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+
+
+def _optional(description: str) -> Any:
+    """Declare a field that responses and exports have only when it is set."""
+    return field(
+        default=None,
+        metadata={"description": description, "exclude_if": lambda value: value is None},
+    )
+
+
+_EXACT = "The quantity, if it has a fraction. The whole number beside it is then rounded up."
+_UNIT = "The name of the unit, if all the variants have the same."
+
+
+class Units(TypedDict):
+    units: int
+    exact_units: float | None
+
+
+def units_of(quantity: Decimal) -> Units:
+    """Return a row's fields for a quantity in whole units."""
+    units = int(quantity.to_integral_value(ROUND_UP))
+    return {"units": units, "exact_units": None if units == quantity else float(quantity)}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -17,6 +42,8 @@ class TopProductRow:
         }
     )
     sales: Amount = field(metadata={"description": "Their price after discounts."})
+    exact_units: float | None = _optional(_EXACT)
+    unit: str | None = _optional(_UNIT)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -32,6 +59,7 @@ class AxisValueRow:
         metadata={"description": "Units sold over all products, counted as in `top-products`."}
     )
     sales: Amount = field(metadata={"description": "Their price after discounts."})
+    exact_units: float | None = _optional(_EXACT)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,6 +73,9 @@ class ReturnedProductRow:
         }
     )
     units_sold: int = field(metadata={"description": "Units sold, before refunds and returns."})
+    exact_units: float | None = _optional(_EXACT)
+    exact_units_sold: float | None = _optional(_EXACT)
+    unit: str | None = _optional(_UNIT)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,6 +90,8 @@ class ReturnedVariantRow:
             " parcel arrived."
         }
     )
+    exact_units: float | None = _optional(_EXACT)
+    unit: str | None = _optional(_UNIT)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,3 +103,4 @@ class ReturnReasonRow:
             " parcel arrived."
         }
     )
+    exact_units: float | None = _optional(_EXACT)

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterable, Sequence
-from dataclasses import dataclass, fields, replace
+from dataclasses import Field, dataclass, fields, replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
@@ -43,6 +43,7 @@ from commerce_agent.application.services.reports.product_rows import (
     ReturnedVariantRow,
     ReturnReasonRow,
     TopProductRow,
+    units_of,
 )
 from commerce_agent.application.services.reports.profit_rows import GrossProfitRow, UnpaidSalesRow
 from commerce_agent.application.services.reports.sales_rows import (
@@ -164,13 +165,14 @@ class Reports:
         return await self._series(RatingRow.of, Metric.FOLLOW_UPS, Metric.RATINGS)
 
     async def top_products(self) -> Ranking[TopProductRow]:
-        units = await self._top_keys(Metric.PRODUCT_UNITS)
+        units = await self._top_units(Metric.PRODUCT_UNITS)
         sales = await self._top_keys(Metric.PRODUCT_SALES, keys=list(units))
         rows = tuple(
             TopProductRow(
                 product_id=product.id,
                 name=product.name,
-                units=units[str(product.id)],
+                **units_of(units[str(product.id)]),
+                unit=_unit_name(product),
                 sales=Amount(sales.get(str(product.id), 0), self.shop.currency),
             )
             for product in await self._products(units)
@@ -180,28 +182,35 @@ class Reports:
     async def top_axis_values(self) -> Ranking[AxisValueRow]:
         totals = await self.totals.by_axis(self.shop.id, self.period, limit=self.limit)
         rows = tuple(
-            AxisValueRow(axis=axis, value=value, units=n, sales=Amount(sales, self.shop.currency))
-            for axis, value, n, sales in totals
+            AxisValueRow(
+                axis=axis, value=value, **units_of(units), sales=Amount(sales, self.shop.currency)
+            )
+            for axis, value, units, sales in totals
         )
         return Ranking(period=self.period, rows=rows)
 
     async def returned_products(self) -> Ranking[ReturnedProductRow]:
-        units = await self._top_keys(Metric.RETURNED_PRODUCTS)
-        sold = await self._top_keys(Metric.PRODUCT_UNITS, keys=list(units))
-        back = await self._top_keys(Metric.UNITS_BACK, keys=list(units))
-        rows = tuple(
-            ReturnedProductRow(
-                product_id=each.id,
-                name=each.name,
-                units=units[str(each.id)],
-                units_sold=sold.get(str(each.id), 0) + back.get(str(each.id), 0),
+        units = await self._top_units(Metric.RETURNED_PRODUCTS)
+        sold = await self._top_units(Metric.PRODUCT_UNITS, keys=list(units))
+        back = await self._top_units(Metric.UNITS_BACK, keys=list(units))
+        rows = []
+        for product in await self._products(units):
+            key = str(product.id)
+            units_sold = units_of(sold.get(key, Decimal()) + back.get(key, 0))
+            rows.append(
+                ReturnedProductRow(
+                    product_id=product.id,
+                    name=product.name,
+                    **units_of(units[key]),
+                    units_sold=units_sold["units"],
+                    exact_units_sold=units_sold["exact_units"],
+                    unit=_unit_name(product),
+                )
             )
-            for each in await self._products(units)
-        )
-        return Ranking(period=self.period, rows=rows)
+        return Ranking(period=self.period, rows=tuple(rows))
 
     async def returned_variants(self) -> Ranking[ReturnedVariantRow]:
-        counts = await self._top_keys(Metric.RETURNED_VARIANTS)
+        counts = await self._top_units(Metric.RETURNED_VARIANTS)
         products = await self._products({key.split()[0] for key in counts})
         variants = {str(v.id): (product, v) for product in products for v in product.variants}
         rows = []
@@ -214,14 +223,17 @@ class Reports:
                     name=product.name,
                     variant=variant.name,
                     reason=reason,
-                    units=units,
+                    **units_of(units),
+                    unit=variant.unit.name or None,
                 )
             )
         return Ranking(period=self.period, rows=tuple(rows))
 
     async def return_reasons(self) -> Ranking[ReturnReasonRow]:
-        counts = await self._top_keys(Metric.RETURN_REASONS)
-        rows = tuple(ReturnReasonRow(reason=key, units=n) for key, n in counts.items())
+        counts = await self._top_units(Metric.RETURN_REASONS)
+        rows = tuple(
+            ReturnReasonRow(reason=key, **units_of(units)) for key, units in counts.items()
+        )
         return Ranking(period=self.period, rows=rows)
 
     async def gross_profit(self) -> Series[GrossProfitRow]:
@@ -266,6 +278,13 @@ class Reports:
 
     async def _top_keys(self, metric: Metric, keys: Sequence[str] | None = None) -> dict[str, int]:
         return await self.totals.by_key(
+            self.shop.id, metric, self.period, limit=self.limit, keys=keys
+        )
+
+    async def _top_units(
+        self, metric: Metric, keys: Sequence[str] | None = None
+    ) -> dict[str, Decimal]:
+        return await self.totals.units_by_key(
             self.shop.id, metric, self.period, limit=self.limit, keys=keys
         )
 
@@ -324,12 +343,28 @@ class ReportService:
         self, rows: Sequence[object], row_type: type[Any], form: SheetFormat
     ) -> AsyncIterator[bytes]:
         """Write a report's rows as a spreadsheet, with amounts in major units and no lists."""
-        columns = [e.name for e in fields(row_type) if get_origin(e.type) not in (dict, tuple)]
+        columns = [column.name for column in fields(row_type) if _is_exported(column, rows)]
 
         async def batches() -> RowBatches:
-            yield [[_cell(getattr(row, name)) for name in columns] for row in rows]
+            yield [[_cell(_exact(row, name)) for name in columns] for row in rows]
 
         return self.files.write(form, columns, batches())
+
+
+def _unit_name(product: ProductRow) -> str | None:
+    keys = {variant.unit.key for variant in product.variants}
+    return (product.variants[0].unit.name or None) if len(keys) == 1 else None
+
+
+def _is_exported(column: Field[Any], rows: Sequence[object]) -> bool:
+    if get_origin(column.type) in (dict, tuple) or column.name.startswith("exact_"):
+        return False
+    return "exclude_if" not in column.metadata or any(getattr(row, column.name) for row in rows)
+
+
+def _exact(row: object, name: str) -> object:
+    """Return a field, with its fraction if the row has that beside it."""
+    return getattr(row, f"exact_{name}", None) or getattr(row, name)
 
 
 def _cell(value: object) -> Value:

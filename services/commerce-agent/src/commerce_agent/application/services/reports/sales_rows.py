@@ -17,6 +17,7 @@ MONEY_METRICS: Final = (
     Metric.UNAPPLIED,
     Metric.ORDER_TOTALS,
     Metric.KEPT_DEPOSITS,
+    Metric.OPENING_BALANCES,
 )
 """The metrics that `SalesRow` shows under their own names."""
 
@@ -86,7 +87,7 @@ class SalesRow:
         },
     )
     unapplied: Amount = field(
-        default=ZERO, metadata={"description": "The change in money that pays no order."}
+        default=ZERO, metadata={"description": "The change in money that pays no sale."}
     )
     net_cash: Amount = field(
         default=ZERO,
@@ -100,6 +101,10 @@ class SalesRow:
         metadata={
             "description": "Money that stayed on cancelled orders, on the day of cancelling."
         },
+    )
+    opening_balances: Amount = field(
+        default=ZERO,
+        metadata={"description": "The part of `unapplied` that paid customers' opening balances."},
     )
 
     @classmethod
@@ -157,7 +162,7 @@ class ChargesRow:
     )
     rounding: Amount = field(
         default=ZERO,
-        metadata={"description": "What the rounding of cash and COD totals added or took off."},
+        metadata={"description": "What cash rounding and near amounts added or took off."},
     )
 
     @classmethod

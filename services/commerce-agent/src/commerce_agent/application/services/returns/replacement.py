@@ -27,13 +27,20 @@ from commerce_agent.domain.value_objects.payments import PaymentStatus
 
 
 async def place_replacement(
-    uow: UnitOfWork, order_return: Return, order: Order, draft: Order, *, actor: str, at: datetime
+    uow: UnitOfWork,
+    order_return: Return,
+    order: Order,
+    draft: Order,
+    *,
+    actor: str,
+    at: datetime,
+    at_counter: bool = False,
 ) -> None:
     """Confirm the draft with the return's reserved stock and its credit.
 
     A surplus becomes unapplied money, with a ticket. What was still due for the returned units is
-    dropped, and the replacement is due instead, on the original's terms. A walk-in customer takes
-    a replacement at once, unless it costs more.
+    dropped, and the replacement is due instead, on the original's terms. A customer at the counter
+    takes a replacement at once, unless more must be paid first.
 
     Raises `RefundInProgress`, `CannotApply`, `OutOfStock`.
     """
@@ -47,7 +54,9 @@ async def place_replacement(
     if costs_more and (was_unpaid or order.payment_method in tenant.payment_settings.methods):
         draft.keep_payment_method_of(order)
     draft.waive_recap(at=at)
-    if order.is_walk_in and draft.is_pick_up and not costs_more:
+    keeps_credit = costs_more and was_unpaid and order.collect_later
+    may_leave = keeps_credit or not costs_more
+    if (at_counter or order.is_walk_in) and draft.is_pick_up and may_leave:
         draft.sell_at_counter()
     uow.orders.add(draft)
     await uow.flush()  # the database accepts a new order only as a draft
@@ -55,7 +64,7 @@ async def place_replacement(
     draft.confirm(draft.recap, number=number, hold=hold_for(tenant, draft, at), at=at)
     await uow.stock.release_wanted(order, order_return)
     await uow.stock.reserve(draft)
-    if costs_more and was_unpaid and order.collect_later:
+    if keeps_credit:
         due_at = order.due_at if order.due_at and order.due_at > at else None
         term = tenant.payment_settings.deposits.term
         draft.allow_collect_later(at=at, due_at=due_at, term=term, actor=actor)
@@ -71,7 +80,7 @@ async def place_replacement(
         await complete_sale(uow, draft, at=at)
     elif not credit:
         await uow.tx.enqueue(expiry_task(draft))
-    if draft.at_counter and draft.status.is_paid:
+    if draft.at_counter and (draft.status.is_paid or keeps_credit):
         await hand_over_goods(uow, draft)
 
 

@@ -95,6 +95,8 @@ class ReturnService:
     """
 
     uow: UnitOfWorkFactory
+    at_counter: bool = False
+    """The customer is present, so no step sends a message."""
 
     async def policy(self, tenant_id: TenantId) -> ReturnPolicy:
         async with self.uow(tenant_id) as uow:
@@ -366,7 +368,9 @@ class ReturnService:
             )
             if draft is None:
                 raise BadReturn("This return asks for no replacement. Refund it.")
-            await place_replacement(uow, found, order, draft, actor=actor, at=step.at)
+            await place_replacement(
+                uow, found, order, draft, actor=actor, at=step.at, at_counter=self.at_counter
+            )
             found.complete(amounts, draft.id, actor=actor, at=step.at)
             step.replacement = draft
         return found
@@ -447,7 +451,8 @@ class ReturnService:
             has_new_debt = await follow_debt(uow, order, before, at=step.at)
             await sync_ticket(uow, found, actor=actor)
             # A refund is announced when it is paid out.
-            if step.replacement or has_new_debt or found.status is not ReturnStatus.COMPLETED:
+            is_news = step.replacement or has_new_debt or found.status is not ReturnStatus.COMPLETED
+            if is_news and not self.at_counter:
                 await notify_customer(
                     uow, conversation, found, order, step.replacement, names_debt=has_new_debt
                 )

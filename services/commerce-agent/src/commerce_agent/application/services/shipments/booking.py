@@ -25,6 +25,7 @@ from commerce_agent.application.services.shipments.problems import report_end, r
 from commerce_agent.application.tasks import shipment_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import OrderLine, in_pieces
 from commerce_agent.domain.entities.shipment import (
     ENDED_BOOKING_PROBLEMS,
     OPEN_STATUSES,
@@ -200,15 +201,8 @@ async def booking_request(uow: UnitOfWork, order: Order, shipment: Shipment) -> 
     customer = await uow.customers.get(order.customer_id)
     if delivery is None or not (phone := delivery.recipient_phone or customer.phone):
         raise NotBookable("The courier needs the recipient's phone number.")
-    items = [
-        BookingItem(
-            name=each.name,
-            value=each.unit_price.amount,
-            grams=await weigh(uow, [each]) // each.quantity,
-            quantity=each.quantity,
-        )
-        for each in with_weight(order.refunds.remaining(order.lines) or order.lines)
-    ]
+    lines = with_weight(order.refunds.remaining(order.lines) or order.lines)
+    items = [_booking_item(line, await weigh(uow, [line])) for line in lines]
     return BookingRequest(
         reference=shipment.id,
         sender_name=delivery.sender_name or tenant.name,
@@ -319,3 +313,13 @@ async def _lock_in_doubt(uow: UnitOfWork, shipment_id: ShipmentId) -> tuple[Orde
         raise ShipmentNotInDoubt(status=shipment.status.value)
     await resolve(uow, order, ShipmentProblem.OUTCOME_UNKNOWN, ShipmentProblem.NOT_CANCELLED)
     return order, shipment
+
+
+def _booking_item(line: OrderLine, grams: int) -> BookingItem:
+    listed = in_pieces(line)
+    return BookingItem(
+        name=listed.name,
+        value=listed.unit_price.amount,
+        grams=grams // listed.quantity,
+        quantity=listed.quantity,
+    )

@@ -29,7 +29,7 @@ def choose_account(
     """
     chosen = _find_chosen(accounts, chosen_number) if chosen_number else None
     if number:
-        fitting = [account for account in accounts if _has_number(account, number)]
+        fitting = [account for account in accounts if is_same_number(account.number, number)]
         if not fitting:
             raise OtherAccount(
                 Detail(
@@ -72,17 +72,17 @@ def _find_chosen(accounts: Sequence[MoneyAccount], number: str) -> MoneyAccount:
     raise AccountRequired(Detail("The shop has no bank account %(number)s.", number=number))
 
 
-def _has_number(account: MoneyAccount, written: str) -> bool:
+def is_same_number(number: str, written: str) -> bool:
     """Compare with a number that Excel has stripped of zeros or rounded, or the bank has masked."""
     if "*" in written:
         start = written.partition("*")[0]
         end = written.rpartition("*")[2]
-        return account.number.startswith(start) and account.number.endswith(end)
+        return number.startswith(start) and number.endswith(end)
     if "E" in written:
         rounded = Decimal(written)
         shown = Context(prec=len(rounded.as_tuple().digits), rounding=ROUND_HALF_UP)
-        return shown.create_decimal(account.number) == rounded
-    return account.number.lstrip("0") == written.lstrip("0")
+        return shown.create_decimal(number) == rounded
+    return number.lstrip("0") == written.lstrip("0")
 
 
 def _bank_of(account: MoneyAccount) -> str | None:

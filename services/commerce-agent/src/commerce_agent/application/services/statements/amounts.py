@@ -19,7 +19,10 @@ from shared.kernel.errors import Detail
 _SIGNS: Final = {
     **dict.fromkeys(("cr", "c", "k", "kr", "credit", "kredit", "masuk", "in", "+"), 1),
     **dict.fromkeys(("db", "d", "dr", "debit", "debet", "keluar", "out", "-"), -1),
+    **dict.fromkeys(("pemasukan", "penerimaan", "income", "incoming", "inflow"), 1),
+    **dict.fromkeys(("pengeluaran", "expense", "outgoing", "outflow"), -1),
 }
+_NOUN: Final = re.compile(r"\b(?:uang|dana|kas|saldo|mutasi|transaksi|transfer|money|cash)\b")
 _MARKED: Final = re.compile(r"(.*?) ?(cr|db|dr|(?<=[\d ])[ckd]|(?<=\d)-)\.?", re.IGNORECASE)
 _SCIENTIFIC: Final = re.compile(r"\d[.,](\d+)E\+(\d\d?)", re.IGNORECASE)
 _MAX_AMOUNT: Final = 10**13
@@ -27,8 +30,13 @@ _FLOAT_NOISE: Final = Decimal("0.0001")
 
 
 def read_direction(cell: Cell | None) -> int | None:
-    """Read a mark such as ``CR`` or ``DB`` as 1 or -1. ``None`` if the cell is no such mark."""
-    return _SIGNS.get(unicodedata.normalize("NFKC", str(cell)).lower().removesuffix("."))
+    """Read a mark such as ``CR`` or ``Uang Keluar`` as 1 or -1. ``None`` if the cell is none."""
+    text = unicodedata.normalize("NFKC", str(cell)).lower().replace("_", " ")
+    return _SIGNS.get(_NOUN.sub("", text).strip().removesuffix("."))
+
+
+def is_negative(cell: Cell | None, currency: str) -> bool:
+    return cell is not None and _split(cell, currency)[0] < 0
 
 
 def is_amount(cell: Cell | None, currency: str) -> bool:

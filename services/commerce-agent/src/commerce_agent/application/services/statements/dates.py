@@ -1,6 +1,7 @@
 """The dates and times of a statement, as banks write them and as Excel rewrites them."""
 
 import re
+from calendar import monthrange
 from collections.abc import Container, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -37,6 +38,12 @@ _SERIAL: Final = re.compile(r"[45]\d{4}(?:\.\d+)?")
 """A date that has lost its format in Excel, as a count of days: 2009 to 2064."""
 _EXCEL_EPOCH: Final = date(1899, 12, 30)
 _PERIOD_DASH: Final = re.compile(r" (?:-|s/d|s\.d\.?|sd|to|sampai) |–|(?<=/\d{4})-", re.IGNORECASE)
+_PRINTED_DATE: Final = r"\d\d?[-/ ](?:\d\d?|[a-z]{3,9})[-/ ](?:20)?\d\d|20\d\d-\d\d-\d\d"
+_PRINTED_PERIOD: Final = re.compile(
+    rf"\b({_PRINTED_DATE}|\d\d?(?: [a-z]{{3,9}})?) ?(?:-|s[/.]?d\.?|to|sampai|hingga) ?"
+    rf"({_PRINTED_DATE})\b"
+)
+_PRINTED_MONTH: Final = re.compile(rf"(?:period|bulan|statement|laporan)\D*\b{_NAME} (20\d\d)")
 
 
 class Notation(Enum):
@@ -147,6 +154,18 @@ def read_period(text: str) -> Period | None:
     except ValueError:
         return None
     return Period(first, last) if first <= last else None
+
+
+def find_period(text: str) -> Period | None:
+    """Find a period among other words, also as ``1 - 30 Nov 2026`` or ``Periode: Mei 2026``."""
+    if span := _PRINTED_PERIOD.search(text.lower()):
+        start, end = span.groups()
+        shared = end.split()[len(start.split()) :]
+        return read_period(" ".join([start, *shared, "-", end]))
+    if month := _PRINTED_MONTH.search(text.lower()):
+        first = date(int(month[2]), _month_named(month["name"]), 1)
+        return Period(first, first.replace(day=monthrange(first.year, first.month)[1]))
+    return None
 
 
 def read_days(

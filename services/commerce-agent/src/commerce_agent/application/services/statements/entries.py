@@ -11,7 +11,11 @@ from commerce_agent.application.services.imports.columns import Column, choose_c
 from commerce_agent.application.services.imports.header import Header
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.table import MAX_COLUMNS, Record, Table
-from commerce_agent.application.services.statements.amounts import is_amount, read_direction
+from commerce_agent.application.services.statements.amounts import (
+    is_amount,
+    is_negative,
+    read_direction,
+)
 from commerce_agent.application.services.statements.dates import (
     WrittenDate,
     is_pending,
@@ -46,6 +50,16 @@ class Entry:
     time_of_day: time | None
 
 
+@dataclass(frozen=True, slots=True)
+class Contents:
+    """What a statement holds, in whichever format it came."""
+
+    entries: Sequence[Entry]
+    stated: Sequence[Stated]
+    has_directions: bool = False
+    """A column says whether each amount came in or went out."""
+
+
 class Entries:
     """A statement's table, read by the meaning of its columns."""
 
@@ -66,7 +80,8 @@ class Entries:
         }
         """The indexes of the columns that have content."""
         chosen = choose_columns(columns, self.filled, warnings)
-        self.columns = _with_direction(sorted(chosen, key=lambda column: column.index), body)
+        chosen.sort(key=lambda column: column.index)
+        self.columns = _with_direction(chosen, body, currency)
         self.fields = {column.field for column in self.columns}
         self.entries: list[Entry] = []
         self.stated = list(find_stated(each for each in records if each.number < header.row))
@@ -185,7 +200,7 @@ def _realigned(record: Record, columns: Sequence[Column], currency: str) -> Reco
     return replace(record, cells=[*record.cells[:text], joined or None, *record.cells[end:]])
 
 
-def _with_direction(columns: list[Column], body: Sequence[Record]) -> list[Column]:
+def _with_direction(columns: list[Column], body: Sequence[Record], currency: str) -> list[Column]:
     """Find the column of CR and DB by its content: BCA gives it no name, and others any name."""
     fields = {column.field for column in columns}
     if "direction" in fields or "amount" not in fields:
@@ -199,7 +214,11 @@ def _with_direction(columns: list[Column], body: Sequence[Record]) -> list[Colum
         if not column.field and _cell(record, column) != "-"
         if read_direction(_cell(record, column))
     )
+    has_signs = any(is_negative(_cell(record, amount), currency) for record in rows)
     for index, count in marks.most_common(1):
-        if 2 * count >= len(rows) or not columns[index].title:
+        cells = [_cell(record, columns[index]) for record in rows]
+        # without that column, the spending that it names would be read as income
+        names_spending = any(read_direction(cell) == -1 for cell in cells if cell != "-")
+        if 2 * count >= len(rows) or not columns[index].title or (names_spending and not has_signs):
             columns[index] = replace(columns[index], field="direction")
     return columns

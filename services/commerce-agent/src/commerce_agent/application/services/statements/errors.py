@@ -25,9 +25,9 @@ class AccountRequired(Invalid):
 
 class PasswordRequired(Invalid):
     code = "password_required"
-    message = "This workbook is locked. Enter its password."
+    message = "This file is locked. Enter its password."
 
 
 class WrongFilePassword(Invalid):
     code = "wrong_file_password"
-    message = "This password does not open the workbook."
+    message = "This password does not open the file."

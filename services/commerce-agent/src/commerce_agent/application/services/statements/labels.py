@@ -50,6 +50,10 @@ class Stated:
     value: Cell
 
 
+def names_of(label: Label) -> list[str]:
+    return split_aliases(_NAMES[label])
+
+
 def label_of(cell: Cell | None) -> Label | None:
     """Recognise ``Saldo Awal``, ``Saldo Awal : 5.00`` or ``Saldo Awal/Initial Balance``."""
     if not isinstance(cell, str):

@@ -1,7 +1,7 @@
-"""Turn a statement's table into checked lines. This runs in the parser process."""
+"""Turn a statement's entries into checked lines. This runs in the parser process."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import date, time, timedelta
 from decimal import Decimal
@@ -12,7 +12,6 @@ from commerce_agent.application.services.imports.header import Header
 from commerce_agent.application.services.imports.layouts import STATEMENT
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.application.services.imports.report import Warnings
-from commerce_agent.application.services.imports.table import Table
 from commerce_agent.application.services.statements.amounts import (
     AmountReader,
     is_amount,
@@ -20,7 +19,12 @@ from commerce_agent.application.services.statements.amounts import (
 )
 from commerce_agent.application.services.statements.balances import Figure, Line, in_checked_order
 from commerce_agent.application.services.statements.dates import is_pending, read_days, read_period
-from commerce_agent.application.services.statements.entries import AMOUNT_FIELDS, Entries, Entry
+from commerce_agent.application.services.statements.entries import (
+    AMOUNT_FIELDS,
+    Contents,
+    Entries,
+    Entry,
+)
 from commerce_agent.application.services.statements.errors import BadStatement
 from commerce_agent.application.services.statements.labels import Label, Stated
 from commerce_agent.domain.services.imports.cells import BadCell, Cell
@@ -38,35 +42,25 @@ _ACCOUNT_NUMBER: Final = re.compile(
 class StatementReader:
     """Reads one statement whole. Raises `BadStatement`, because a part of one proves nothing."""
 
-    def __init__(
-        self, table: Table, header: Header, request: ParseRequest, warnings: Warnings
-    ) -> None:
+    def __init__(self, contents: Contents, request: ParseRequest, warnings: Warnings) -> None:
+        self._contents = contents
         self._request = request
         self._warnings = warnings
-        self._table = Entries(table, header, request.currency, warnings)
-        self.columns = self._table.columns
-        self.filled = self._table.filled
         self._stated_figures = [
             stated
-            for stated in self._table.stated
+            for stated in self._contents.stated
             if stated.label in _FIGURES and is_amount(stated.value, request.currency)
         ]
         cells = [stated.value for stated in self._stated_figures]
-        for entry in self._table.entries:
+        for entry in self._contents.entries:
             cells += [entry.cells[field] for field in _MONEY_FIELDS if field in entry.cells]
         self._amounts = AmountReader(cells, request.currency, request.options.number_format)
         periods = (read_period(str(stated.value)) for stated in self._stated(Label.PERIOD))
         self._period = next(filter(None, periods), None)
-        try:
-            self._check_currency()
-            number = self._read_account_number()
-            self._figures = self._read_figures()
-            self._lines = in_checked_order(self._read_lines(), self._figures)
-        except BadStatement as error:
-            # the cause may be a column that was misunderstood
-            if header.layout is STATEMENT or request.options.columns:
-                error.data |= header.describe()
-            raise
+        self._check_currency()
+        number = self._read_account_number()
+        self._figures = self._read_figures()
+        self._lines = self._checked(self._read_lines())
         self.details = {"account_number": number, "complete_from": str(self._complete_from() or "")}
         self._warn_of_doubts()
 
@@ -83,8 +77,11 @@ class StatementReader:
             if line.amount:
                 yield SheetRow(line.row, {k: str(v) for k, v in values.items() if v is not None})
 
+    def _checked(self, lines: Sequence[Line]) -> Sequence[Line]:
+        return in_checked_order(lines, self._figures)
+
     def _stated(self, label: Label) -> list[Stated]:
-        return [stated for stated in self._table.stated if stated.label is label]
+        return [stated for stated in self._contents.stated if stated.label is label]
 
     def _check_currency(self) -> None:
         for stated in self._stated(Label.CURRENCY):
@@ -99,10 +96,12 @@ class StatementReader:
 
     def _read_account_number(self) -> str:
         labelled = [(stated.row, stated.value) for stated in self._stated(Label.ACCOUNT)]
-        listed = [(entry.row, entry.cells.get("account_number")) for entry in self._table.entries]
+        listed = [
+            (entry.row, entry.cells.get("account_number")) for entry in self._contents.entries
+        ]
         first = ""
         for row, cell in (*labelled, *listed):
-            number = _account_number(cell)
+            number = read_account_number(cell)
             first = first or number
             if number and number.lstrip("0") != first.lstrip("0"):
                 detail = Detail(
@@ -125,7 +124,7 @@ class StatementReader:
         return figures
 
     def _read_lines(self) -> list[Line]:
-        entries = self._table.entries
+        entries = self._contents.entries
         written = {entry.row: entry.written_date for entry in entries if entry.written_date}
         assert self._request.today is not None
         days = read_days(list(written.values()), self._period, self._request.today)
@@ -165,7 +164,7 @@ class StatementReader:
         amount = self._read_money(entry, "amount")
         if amount is None:
             raise BadCell("it has no amount")
-        if "direction" not in self._table.fields:
+        if not self._contents.has_directions:
             return amount
         sign = read_direction(entry.cells.get("direction"))
         if sign is None:
@@ -190,16 +189,39 @@ class StatementReader:
         return self._period.first if self._period else first_day
 
     def _warn_of_doubts(self) -> None:
-        dates = [entry.written_date for entry in self._table.entries if entry.written_date]
+        dates = [entry.written_date for entry in self._contents.entries if entry.written_date]
         if not self._period and not all(written.year for written in dates):
             self._warnings.add("year_assumed", "the dates have no year, so the latest is used")
         if self._lines and not self._has_balances:
             self._warnings.add(
                 "no_balances", "the file has no balances, so a missing line would not be noticed"
             )
+            if self._has_no_signs():
+                self._warnings.add(
+                    "money_in_assumed", "no amount has a sign, so every line is read as money in"
+                )
+
+    def _has_no_signs(self) -> bool:
+        has_amounts = all("amount" in entry.cells for entry in self._contents.entries)
+        has_spending = any(line.amount < 0 for line in self._lines)
+        return has_amounts and not (has_spending or self._contents.has_directions)
 
 
-def _account_number(cell: Cell | None) -> str:
+def read_statement(
+    table: Entries, header: Header, request: ParseRequest, warnings: Warnings
+) -> StatementReader:
+    """Read the statement in a CSV file or a workbook. Raises `BadStatement`."""
+    contents = Contents(table.entries, table.stated, "direction" in table.fields)
+    try:
+        return StatementReader(contents, request, warnings)
+    except BadStatement as error:
+        # the cause may be a column that was misunderstood
+        if header.layout is STATEMENT or request.options.columns:
+            error.data |= header.describe()
+        raise
+
+
+def read_account_number(cell: Cell | None) -> str:
     match = _ACCOUNT_NUMBER.search(str(cell or "")[:100])
     if match is None:
         return ""

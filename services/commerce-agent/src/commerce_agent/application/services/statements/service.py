@@ -18,6 +18,7 @@ from commerce_agent.application.services.imports.options import (
 from commerce_agent.application.services.imports.report import FileReport
 from commerce_agent.application.services.statements.accounts import choose_account
 from commerce_agent.application.services.statements.errors import BadStatement
+from commerce_agent.application.services.statements.reader import read_account_number
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
 from commerce_agent.domain.value_objects.bank_readings import (
@@ -72,7 +73,7 @@ class StatementService:
         Raises:
             BadStatement: a row cannot be read, or the balances do not follow from the lines.
             OtherAccount, AccountRequired: see `choose_account`.
-            PasswordRequired, WrongFilePassword: the workbook is locked.
+            PasswordRequired, WrongFilePassword: the file is locked.
             UnreadableFile, MissingColumn, BadImportOption: see `SheetFiles.parse`.
         """
         shop = await self.tenants.get(tenant_id)
@@ -81,8 +82,16 @@ class StatementService:
             now = await uow.now()
         today = now.astimezone(zone).date()
 
+        accounts = await self.accounts(tenant_id)
+        wanted = [read_account_number(account_number)] if account_number else []
         request = ParseRequest(
-            ListKind.STATEMENT, options, shop.currency, MAX_LINES, today=today, password=password
+            ListKind.STATEMENT,
+            options,
+            shop.currency,
+            MAX_LINES,
+            today=today,
+            password=password,
+            account_numbers=wanted or [account.number for account in accounts],
         )
         async with self.files.parse(file, request) as sheet:
             report = sheet.report
@@ -96,7 +105,7 @@ class StatementService:
             lines = [_to_line(row, shop.currency, zone) for row in sheet.rows()]
 
         account = choose_account(
-            await self.accounts(tenant_id),
+            accounts,
             layout=report.layout,
             number=report.details["account_number"],
             chosen_number=account_number,

@@ -1,7 +1,7 @@
 """Loads a turn: takes the conversation's lease and reads what there is to answer."""
 
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
@@ -13,8 +13,10 @@ from commerce_agent.application.ports.turns.store import (
     TurnSnapshot,
 )
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
-from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
-from commerce_agent.application.services.model_health.outage import leave_to_staff
+from commerce_agent.application.services.model_health.outage import (
+    hand_over_or_pause,
+    leave_to_staff,
+)
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import (
     MAX_HISTORY_MESSAGES,
@@ -170,7 +172,7 @@ class TurnContextLoader:
             raise Postpone(_RECHECK_DELAY)
         if conversation.awaits_earlier(snapshot.now):
             raise Postpone(_RECHECK_DELAY)
-        if _is_file_pending(snapshot):
+        if _is_file_pending(conversation, snapshot):
             raise Postpone(_RECHECK_DELAY)
         if _is_transcript_pending(conversation, snapshot) and (
             self.awaits_transcripts
@@ -182,7 +184,7 @@ class TurnContextLoader:
         handover = handover or await hand_over_for_loop(uow, conversation, snapshot, history)
         handover = handover or await hand_over_after_restore(uow, conversation, snapshot)
         if handover is not None:
-            await hand_over_to_staff(uow, conversation, handover)
+            await hand_over_or_pause(uow, conversation, handover)
             return False
         if snapshot.is_over_budget and snapshot.open_turn is None:  # one in progress may finish
             spent = AgentMisconfigured(LLMBudgetSpent.message, cause=LLMBudgetSpent.code)
@@ -206,14 +208,19 @@ class TurnContextLoader:
             await self.prompts.put(self.claim.tenant_id, conversation_id, context.remembered)
 
 
-def _is_file_pending(snapshot: TurnSnapshot) -> bool:
+def _waited(conversation: Conversation, sent_at: datetime, now: datetime) -> timedelta:
+    """Count from a message's arrival if that was later, as after an outage."""
+    return now - max(sent_at, conversation.first_unanswered_at or sent_at)
+
+
+def _is_file_pending(conversation: Conversation, snapshot: TurnSnapshot) -> bool:
     """Check whether a recent message's image or document is still being downloaded or compared."""
     for message in snapshot.waiting:
         content = message.content
         may_be_read = message.content_type in ("image", "document")
         is_loading = may_be_read and "media" in content and "file" not in content
         is_pending = is_loading or QUOTED_MEDIA in content or "pending" in content.get(SHOWS, ())
-        if is_pending and snapshot.now - message.sent_at < _FILE_WAIT:
+        if is_pending and _waited(conversation, message.sent_at, snapshot.now) < _FILE_WAIT:
             return True
     return False
 
@@ -223,8 +230,7 @@ def _is_transcript_pending(conversation: Conversation, snapshot: TurnSnapshot) -
     for message in snapshot.waiting:
         if message.content_type != "voice" or "media" not in message.content:
             continue
-        since = max(message.sent_at, conversation.first_unanswered_at or message.sent_at)
-        waited = snapshot.now - since
+        waited = _waited(conversation, message.sent_at, snapshot.now)
         if "file" not in message.content and waited < _VOICE_DOWNLOAD_WAIT:
             return True
         if "pending" in message.content.get(TRANSCRIPT, ()) and waited < _TRANSCRIPT_WAIT:

@@ -22,8 +22,8 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Turn,
 )
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.model_health.outage import leave_to_staff
-from commerce_agent.application.services.notifications.orders import announce_placed
+from commerce_agent.application.services.model_health.outage import leave_to_staff, suspect_model
+from commerce_agent.application.services.notifications.confirmations import announce_placed
 from commerce_agent.application.services.payments.proof_filing import acknowledge_proofs
 from commerce_agent.application.services.turns.commit import commit_reply, commit_silence
 from commerce_agent.application.services.turns.context import TurnContext
@@ -113,9 +113,7 @@ class TurnRun:
 
     async def _suspect(self, role: ModelRole) -> None:
         async with self.uow(self.tenant_id) as uow:
-            health = await uow.model_health.get(role)
-            health.suspect(at=await uow.now())
-            await uow.model_health.save(health)
+            await suspect_model(uow, role, has_fallback=True)
             await uow.commit()
 
     async def _commit(self, context: TurnContext, draft: Draft) -> bool:
@@ -169,6 +167,7 @@ class TurnRun:
             now = await uow.now()
             is_new_incident = conversation.delay(cause=cause, at=now)
             await _send_confirmations(uow, conversation, asks_to_wait=is_new_incident)
+            await suspect_model(uow, ModelRole.CHAT, has_fallback=False)
             since = conversation.incident_since or now
             await uow.conversations.release_lease(self.lease)
             await uow.commit()

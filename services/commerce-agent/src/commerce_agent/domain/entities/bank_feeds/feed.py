@@ -13,11 +13,14 @@ from shared.kernel.ids import TenantId
 POLL_INTERVAL: Final = timedelta(minutes=5)
 REFRESH_INTERVAL: Final = timedelta(minutes=1)
 """The least time between two requests to read the bank at once. Each one signs in there."""
+PROOF_ALERT_DELAY: Final = timedelta(minutes=3)
+"""Time for a refresh and its lines, before staff are asked to check a proof."""
 _RETRY_DELAY: Final = timedelta(minutes=1)
 _MIN_POLL_DELAY: Final = timedelta(seconds=2)
 _OVERLAP: Final = timedelta(days=3)
 """Days that are read again, because a bank can list a line late, as after a weekend."""
-_MAX_OUTAGE: Final = timedelta(hours=1)
+_MAX_OUTAGE: Final = _RETRY_DELAY
+"""One failed poll is no problem, but a failed retry is."""
 _MAX_READING_AGE: Final = timedelta(hours=6)
 """Longer than the banks' nightly maintenance."""
 _BAD_SIGNATURE_MEMORY: Final = timedelta(days=1)
@@ -43,6 +46,7 @@ class FeedAccount:
     is_active: bool = True
     read_at: datetime | None = None
     """When the feed last read the bank, as far as all those lines are stored."""
+    has_unreadable_line: bool = False
 
     def poll_from(self) -> datetime:
         return max(self.added_at, (self.read_at or self.added_at) - _OVERLAP)
@@ -68,10 +72,10 @@ class BankFeed:
     is_webhook_registered: bool = False
     """The platform has created the webhook at the feed, so the owner need not."""
     refreshes: bool = True
-    """The feed is asked to read the bank after each transfer order with a unique code.
+    """The feed is asked to read the bank when a transfer's proof comes.
 
-    Its lines have no reliable time. Only a reading after the order that lacks the transfer proves
-    that the transfer is not older.
+    Without wider matching, it is also asked after each order with a unique code. Its lines have no
+    reliable time, so only that reading proves that a transfer is not older than the order.
     """
     accounts: tuple[FeedAccount, ...] = ()
     poll_at: datetime
@@ -158,6 +162,8 @@ class BankFeed:
             return ProblemKind.FEED_WITHOUT_ACCOUNT
         if self.is_out_of_points or any(account.is_stopped(at) for account in self.accounts):
             return ProblemKind.FEED_STOPPED
+        if any(account.has_unreadable_line for account in self.accounts):
+            return ProblemKind.FEED_UNREADABLE_LINE
         if self.bad_signature_at and at - self.bad_signature_at < _BAD_SIGNATURE_MEMORY:
             return ProblemKind.FEED_BAD_SIGNATURE
         return None

@@ -40,3 +40,21 @@ class StockNotTracked(Conflict):
 class BadProduct(Invalid):
     code = "bad_product"
     message = "The product is not valid."
+
+
+class BadPack(Invalid):
+    code = "bad_pack"
+    message = "A pack holds another variant of the same product."
+
+
+class PackSharesStock(Conflict):
+    code = "pack_shares_stock"
+    message = "A pack has the stock and the cost of the variant that it holds."
+
+    def __init__(self, sku: str, base_sku: str) -> None:
+        text = Detail(
+            "%(sku)s is a pack of %(base)s. Set the stock, its limit and the cost there.",
+            sku=sku,
+            base=base_sku,
+        )
+        super().__init__(text, sku=sku, base_sku=base_sku)

@@ -3,15 +3,22 @@
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from itertools import pairwise
 
-from commerce_agent.domain.entities.catalogue.errors import BadProduct, StockNotTracked
+from commerce_agent.domain.entities.catalogue.errors import (
+    BadProduct,
+    PackSharesStock,
+    StockNotTracked,
+)
 from commerce_agent.domain.value_objects.catalogue.prices import (
     MAX_QUANTITY_PRICES,
     QuantityPrice,
     SalePrice,
     offer,
 )
+from commerce_agent.domain.value_objects.catalogue.stock import Stocked, StockMode
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Pack, Unit
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.tenants.locale import currency as read_currency
 from commerce_agent.domain.value_objects.text import line, optional_line
@@ -42,10 +49,13 @@ class VariantDraft:
     cost: Money | None = None
     quantity_prices: Sequence[QuantityPrice] = ()
     sale: SalePrice | None = None
+    unit: Unit = NO_UNIT
+    pack: Pack | None = None
+    not_counted: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Variant:
+class Variant(Stocked):
     """One size, flavour or packaging of a product: the unit that is priced, stocked and sold."""
 
     id: VariantId
@@ -61,13 +71,22 @@ class Variant:
     weight_grams: int = 0
     """The packed weight of one unit; 0 for the shop's default."""
     track_stock: bool = True
-    """False for goods that are made to order: they have no count and never sell out."""
+    """False for goods that have no count. They are made to order, unless `not_counted`."""
     low_stock_at: int | None = None
     """The available units at which staff are alerted. ``None`` if the shop's limit applies."""
     cost: Money | None = None
     """What one unit costs the shop. Customers and the model never see it."""
     quantity_prices: tuple[QuantityPrice, ...] = ()
     sale: SalePrice | None = None
+    unit: Unit = NO_UNIT
+    """All of the variant's numbers count its steps, which therefore never change."""
+    pack: Pack | None = None
+    not_counted: bool = False
+    """True for goods without a count that are not made to order."""
+    sold_out_until: datetime | None = None
+    """Only without a count. A time that has passed is loaded as ``None``."""
+    base_stock: int = field(default=0, compare=False)
+    """The counted `stock` of the variant that a pack holds. Its product keeps it current."""
 
     @classmethod
     def create(cls, draft: VariantDraft, *, currency: str) -> "Variant":
@@ -85,7 +104,12 @@ class Variant:
             low_stock_at=draft.low_stock_at,
             cost=draft.cost,
             quantity_prices=tuple(draft.quantity_prices),
+            unit=draft.unit,
+            pack=draft.pack,
+            not_counted=draft.not_counted,
         )
+        if variant.on_hand:
+            variant.require_own_stock()
         return variant.validated().with_sale(draft.sale)
 
     def with_sale(self, sale: SalePrice | None) -> "Variant":
@@ -98,6 +122,9 @@ class Variant:
 
     def validated(self) -> "Variant":
         """Check and normalize what `Product.change_variant` may change. Raises as `create` does."""
+        if self.cost is not None or self.low_stock_at is not None:
+            self.require_own_stock()
+
         currency = self.price.currency
         return replace(
             self,
@@ -107,10 +134,13 @@ class Variant:
             low_stock_at=self.low_stock_at and validate_stock(self.low_stock_at),
             cost=None if self.cost is None else validate_price(self.cost, currency),
             quantity_prices=_quantity_prices(self.quantity_prices, currency),
+            unit=self.unit.validated(),
+            not_counted=self.not_counted and not self.track_stock,
+            sold_out_until=None if self.track_stock else self.sold_out_until,
         )
 
     def copy(self) -> VariantDraft:
-        """Return a draft with the same price and terms, but without a SKU, stock or sale."""
+        """Return a draft with the same price and terms, but without a SKU, stock, pack or sale."""
         return VariantDraft(
             sku="",
             name=self.name,
@@ -122,6 +152,8 @@ class Variant:
             low_stock_at=self.low_stock_at,
             cost=self.cost,
             quantity_prices=self.quantity_prices,
+            unit=self.unit,
+            not_counted=self.not_counted,
         )
 
     @property
@@ -131,23 +163,43 @@ class Variant:
 
     @property
     def stock(self) -> int:
-        """Units available for sale."""
+        """The counted steps that no order holds, or the full packs that those of its base make."""
+        if self.pack:
+            return self.base_stock // self.pack.count
         return self.on_hand - self.reserved
 
     @property
-    def in_stock(self) -> bool:
-        return self.has(1)
+    def sold_out_today(self) -> bool:
+        return self.sold_out_until is not None
 
     @property
     def is_available(self) -> bool:
         return self.active and self.in_stock
 
-    def has(self, units: int) -> bool:
-        """Check whether the stock covers that many units."""
-        return not self.track_stock or self.stock >= units
+    def following(self, base: "Variant") -> "Variant":
+        """Return this pack with the stock of the variant that it holds."""
+        return replace(
+            self,
+            track_stock=base.track_stock,
+            not_counted=base.not_counted,
+            sold_out_until=base.sold_out_until,
+            base_stock=base.sellable or 0,
+        )
+
+    @property
+    def has_own_count(self) -> bool:
+        return self.track_stock and self.pack is None
+
+    def require_own_stock(self) -> None:
+        """Raises `PackSharesStock`."""
+        if self.pack:
+            raise PackSharesStock(self.sku, self.pack.sku)
 
     def require_tracked(self) -> None:
-        """Raises `StockNotTracked`."""
+        """Raises `StockNotTracked`, `PackSharesStock`."""
+        self.require_own_stock()
+        if self.stock_mode is StockMode.NOT_COUNTED:
+            raise StockNotTracked(Detail("the stock of %(sku)s is not counted", sku=self.sku))
         if not self.track_stock:
             raise StockNotTracked(
                 Detail("%(sku)s is made to order, so it has no stock count", sku=self.sku)

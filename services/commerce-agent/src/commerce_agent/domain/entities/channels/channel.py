@@ -35,7 +35,11 @@ _FIRST_RESTART_DELAY = timedelta(minutes=2)
 _MAX_RESTART_DELAY = timedelta(minutes=30)
 _BACKOFF_RESET = timedelta(hours=1)
 _HISTORY_SYNC_TIME = timedelta(minutes=10)
-"""How long a newly linked phone may take to copy its chats. WhatsApp does not signal the end."""
+"""The time allowed for a newly linked phone to copy its chats. WhatsApp does not signal the end."""
+_HISTORY_QUIET_TIME = timedelta(minutes=2)
+"""A history that has grown counts as complete once it has not changed for this long."""
+_LATE_ARRIVAL_TIME = timedelta(hours=1)
+"""How long after a reconnection a missed message is still expected, at most."""
 
 
 class ChannelNotFound(NotFound):
@@ -125,13 +129,22 @@ class Channel(Aggregate):
     """True if Home no longer asks for a mode."""
     greeting_text: str | None = None
     away_text: str | None = None
-    """What the phone sends by itself. Empty if it is off; ``None`` until the owner confirms."""
+    """The phone's automatic text. Empty if it is off; ``None`` until the owner confirms."""
     ai_mode: AiMode | None = None
     """``None`` until the owner chooses. The AI then answers everyone."""
     allows_demo_model: bool = False
     """True if the offline model may answer although a mode is chosen."""
     awaits_private_contacts: bool = False
     """True until the owner has ticked her private contacts. No model reads the number till then."""
+    heard_until: datetime | None = None
+    """Messages sent after this may be missing. ``None`` while the number hears everything.
+
+    An outage (the trigger ``track_unheard_time``), the platform's downtime and a restore set it.
+    """
+    reconnected_at: datetime | None = None
+    """When it last began to catch up. Whatever holds ``heard_until`` back clears this."""
+    history_grew_at: datetime | None = None
+    """When a missed message was last found in the history, since ``reconnected_at``."""
 
     @classmethod
     def create(
@@ -201,6 +214,40 @@ class Channel(Aggregate):
         if self.first_linked_at is None:
             return self.awaits_first_link
         return at - self.first_linked_at < _HISTORY_SYNC_TIME
+
+    @property
+    def is_catching_up(self) -> bool:
+        """True if messages reach it again, but some that it missed may be yet to come."""
+        is_cut_off = self.capabilities.pairing and self.unable_to_send_since is not None
+        return self.heard_until is not None and not is_cut_off
+
+    def record_catch_up(self, found: Iterable[datetime], *, at: datetime) -> datetime:
+        """Note the send times of newly found messages, and return when to stop expecting more."""
+        missed_since = self.heard_until or at
+        if self.reconnected_at is None:
+            self.reconnected_at = at
+            self.history_grew_at = None
+        # Later messages do not count, or a busy number would never catch up.
+        if any(missed_since <= sent_at <= self.reconnected_at for sent_at in found):
+            self.history_grew_at = at
+
+        if self.history_grew_at is not None:
+            return self.history_grew_at + _HISTORY_QUIET_TIME
+        if self.capabilities.history:
+            return self.reconnected_at + _HISTORY_SYNC_TIME
+        # The longer a webhook has failed, the less often Meta tries it again.
+        retry_time = max(self.reconnected_at - missed_since, _HISTORY_SYNC_TIME)
+        return self.reconnected_at + min(retry_time, _LATE_ARRIVAL_TIME)
+
+    def expects_missed_messages(self, at: datetime) -> bool:
+        """Check whether the time of the last outage is still worth reading again."""
+        if self.heard_until is not None:
+            return True
+        return self.reconnected_at is not None and at - self.reconnected_at < _LATE_ARRIVAL_TIME
+
+    def end_wait(self) -> None:
+        """Stop waiting for missed messages."""
+        self.heard_until = None
 
     def dismiss_mode_offer(self) -> None:
         self.mode_offer_dismissed = True
@@ -422,7 +469,7 @@ class Channel(Aggregate):
             )
 
     def _forget_former_phone(self, at: datetime) -> None:
-        """Start anew for another number, which has its own restriction, texts and contacts."""
+        """Start over for another number, which has its own restriction, texts and contacts."""
         self.problem_until = None
         self.greeting_text = None
         self.away_text = None

@@ -39,6 +39,7 @@ from commerce_agent.domain.services.pricing import (
     price,
 )
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
+from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS, Pack
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, ReplyId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -52,8 +53,9 @@ from shared.kernel.errors import Detail
 from shared.kernel.money import CurrencyMismatch, Money
 
 MAX_LINES = 50
-MAX_QUANTITY = 100_000
-"""Upper bound for a tenant's own limit on the quantity per line."""
+MAX_QUANTITY = limits.QUANTITY
+"""Upper bound for a tenant's own limit on the whole units per line."""
+MAX_LINE_STEPS = MAX_QUANTITY * MAX_STEPS
 RECAP_TTL = timedelta(minutes=30)
 """Time during which a recap can be confirmed without being priced again."""
 
@@ -76,6 +78,21 @@ class Basket(OrderState):
     def recap(self) -> Recap:
         """The hash of everything the customer would agree to by confirming now."""
         return Recap.of(self._canonical())
+
+    @property
+    def pack_contents(self) -> list[tuple[str, str, int]]:
+        """The SKU of each ordered pack, with the SKU and the count that it holds."""
+        return sorted(
+            {(line.sku, line.pack.sku, line.pack.count) for line in self.lines if line.pack}
+        )
+
+    @property
+    def priced_packs(self) -> dict[VariantId, Pack]:
+        """The content of each pack that the order has, or keeps a price for."""
+        packs: dict[VariantId, Pack] = {}
+        for sheet in reversed(self.terms.sheets):
+            packs.update(sheet.packs)
+        return packs | {line.variant_id: line.pack for line in self.lines if line.pack}
 
     def line(self, variant_id: VariantId | LineId) -> OrderLine:
         """Return the line with this id, or else the only line of this variant.
@@ -131,7 +148,7 @@ class Basket(OrderState):
     def add_line(self, added: OrderLine, *, most: int, at: datetime) -> OrderLine:
         """Add a line, or its quantity to the line with the same id. Raises as `add` does."""
         self._require_open()
-        _validate_quantity(added.quantity, most, others=self.units_of(added.variant_id))
+        _validate_quantity(added, most, others=self.units_of(added.variant_id))
         self.require_currency(added.unit_price)
         existing = next((each for each in self.lines if each.id == added.id), None)
         if existing is not None:
@@ -150,8 +167,8 @@ class Basket(OrderState):
         self._require_open()
         existing = self.line(variant_id)
         others = self.units_of(existing.variant_id) - existing.quantity
-        _validate_quantity(quantity, most, others=others)
         changed = replace(existing, quantity=quantity)
+        _validate_quantity(changed, most, others=others)
         if changed != existing:
             self._set_lines(changed if each is existing else each for each in self.lines)
             self._record_units(existing.variant_id, at)
@@ -200,10 +217,11 @@ class Basket(OrderState):
         options: Mapping[LineId, tuple[ChosenOption, ...]] | None = None,
         lower: LowerPrices = NO_LOWER_PRICES,
         surcharges: Mapping[ProductId, tuple[ChosenOption, ...]] | None = None,
+        packs: Mapping[VariantId, Pack] | None = None,
     ) -> tuple[PriceChange, ...]:
         """Update all lines to the variants' current prices and the surcharges in ``options``.
 
-        The prices, with the ``surcharges`` of all choices, become part of the order's terms.
+        The prices, the ``surcharges`` of all choices and the ``packs`` join the order's terms.
 
         Returns:
             The changes, with the old lines, so that the customer can be asked to confirm again.
@@ -214,7 +232,9 @@ class Basket(OrderState):
         """
         self._require_open()
         self.require_currency(*asked.values())
-        sheets = (PriceSheet(regular=asked, surcharges=surcharges or {}, lower=lower),)
+        sheets = (
+            PriceSheet(regular=asked, surcharges=surcharges or {}, lower=lower, packs=packs or {}),
+        )
         chosen = (
             with_price(each, each.list_price, (options or {}).get(each.id, each.options))
             for each in self.lines
@@ -227,6 +247,16 @@ class Basket(OrderState):
             variant_ids = tuple(dict.fromkeys(each.line.variant_id for each in changes))
             self._record(OrderRepriced(**self._event_fields(at), variant_ids=variant_ids))
         return changes
+
+    def follow_packaging(self, products: Mapping[ProductId, Product]) -> None:
+        """Give each line its variant's present unit and pack. Raises `OrderNotOpen`."""
+        self._require_open()
+
+        def current(line: OrderLine) -> OrderLine:
+            variant = products[line.product_id].variant(line.variant_id)
+            return replace(line, unit=variant.unit, pack=variant.pack)
+
+        self._set_lines(line if line.is_custom else current(line) for line in self.lines)
 
     def apply_prices(self, lower: LowerPrices) -> None:
         """Give each line the lowest price that it reaches now. Raises `OrderNotOpen`."""
@@ -403,6 +433,7 @@ class Basket(OrderState):
                 "order": str(self.id),
                 "currency": self.currency,
                 "lines": sorted(map(canonical_line, self.lines)),
+                **({"packs": self.pack_contents} if self.pack_contents else {}),
                 **({"replaces": str(self.replaces)} if self.replaces else {}),
                 "charges": [
                     [each.kind, each.label, each.amount.amount]
@@ -433,7 +464,7 @@ def _has_moved(before: Delivery, after: Delivery) -> bool:
     return old != new or not after.region_code.startswith(before.region_code)
 
 
-def _validate_quantity(quantity: int, max_quantity: int, *, others: int) -> None:
-    """Check a quantity, with the ``others`` units of the same variant, against the limit."""
-    if not 1 <= quantity <= min(max_quantity, MAX_QUANTITY) - others:
+def _validate_quantity(line: OrderLine, max_quantity: int, *, others: int) -> None:
+    """Check a quantity, with the ``others`` steps of the same variant, against the limit."""
+    if not 1 <= line.quantity <= min(max_quantity, MAX_QUANTITY) * line.unit.steps - others:
         raise BadQuantity(most=max_quantity)

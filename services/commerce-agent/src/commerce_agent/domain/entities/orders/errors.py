@@ -1,5 +1,8 @@
 """Errors of the order entity."""
 
+from typing import Any
+
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 
 
@@ -30,6 +33,14 @@ class BelowMinimum(Conflict):
 
     code = "below_minimum"
     message = "The order has less of a product than its minimum quantity."
+
+    def __init__(
+        self, detail: str = "", /, *, unit: Unit = NO_UNIT, steps: int = 0, **data: Any
+    ) -> None:
+        super().__init__(detail, **data)
+        self.unit = unit
+        self.steps: int = steps or data.get("quantity", 0)
+        """The order's exact quantity, in steps of ``unit``. That in ``data`` has no fraction."""
 
 
 class LineNotFound(NotFound):

@@ -54,6 +54,13 @@ class Fulfilment(Settlement):
     def is_asked_to_cancel(self) -> bool:
         return self.waiting_request is not None and self.waiting_request.cancels
 
+    def require_goods(self) -> None:
+        """Raise `IllegalOrderTransition` for an opening balance."""
+        if self.is_opening_balance:
+            raise IllegalOrderTransition(
+                "An old debt has no items. Correct its amount instead.", status=self.status.value
+            )
+
     def require_not_asked_to_cancel(self) -> None:
         """Raise `CorrectionWaiting` while the customer's request to cancel is undecided."""
         if self.is_asked_to_cancel:
@@ -136,6 +143,7 @@ class Fulfilment(Settlement):
             raise IllegalOrderTransition(
                 "only an unpaid cash or COD order can be returned", status=self.status.value
             )
+        self.require_goods()
         self.require_no_advance()
         self._fulfil(FulfilmentStatus.RETURNED)
         self._record(OrderReturned(**self._event_fields(at), number=self.number or ""))

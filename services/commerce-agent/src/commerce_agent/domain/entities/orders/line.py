@@ -11,7 +11,9 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, choose_options
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption, options_text
 from commerce_agent.domain.value_objects.catalogue.prices import Offer, PriceKind
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Pack, Unit
 from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, LineId, ProductId, VariantId
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.text import line as required_line
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
@@ -37,13 +39,18 @@ class OrderLine:
     price_kind: PriceKind = PriceKind.REGULAR
     saving: int = 0
     """How far the unit price is below the regular one, in minor units."""
+    unit: Unit = NO_UNIT
+    """The quantity counts its steps, and the unit price is that of one step."""
+    pack: Pack | None = None
 
     @property
     def id(self) -> LineId:
         """Derived from variant, options and note. Without the last two, it is the variant's id."""
         if not (self.options or self.note):
             return LineId(self.variant_id)
-        options = sorted((each.group.casefold(), each.choice.casefold()) for each in self.options)
+        options = sorted(
+            (option.group.casefold(), option.choice.casefold()) for option in self.repeated_options
+        )
         return LineId(uuid5(self.variant_id, json.dumps([options, self.note])))
 
     @property
@@ -55,6 +62,16 @@ class OrderLine:
     def surcharge(self) -> Money:
         """The part of the unit price that the options add."""
         return sum((each.surcharge for each in self.options), Money(0, self.unit_price.currency))
+
+    @property
+    def listed_options(self) -> tuple[ChosenOption, ...]:
+        """The options as a price sheet lists them: once each, and priced for a whole unit."""
+        return tuple(option.as_listed(self.unit.steps) for option in self.options)
+
+    @property
+    def repeated_options(self) -> tuple[ChosenOption, ...]:
+        """Each option as many times as its count."""
+        return tuple(option for option in self.options for _ in range(option.count))
 
     @property
     def regular_unit_price(self) -> Money:
@@ -81,6 +98,11 @@ class OrderLine:
     def label(self) -> str:
         """The name, followed by any details in parentheses."""
         return f"{self.name} ({self.details})" if self.details else self.name
+
+    @property
+    def item_count(self) -> int:
+        """The number of things to hand over. Weighed or measured goods are one."""
+        return 1 if self.unit.is_divisible else self.quantity
 
     @property
     def amount(self) -> Money:
@@ -132,8 +154,11 @@ def new_line(
         unit_price=variant.price,
         quantity=quantity,
         note=optional_line(note, field="note", longest=limits.LINE_NOTE),
+        unit=variant.unit,
+        pack=variant.pack,
     )
-    return with_price(line, variant.price, choose_options(product.option_groups, options))
+    chosen = choose_options(product.option_groups, options, steps=variant.unit.steps)
+    return with_price(line, variant.price, chosen)
 
 
 def custom_line(name: str | None, unit_price: Money | None, quantity: int) -> OrderLine:
@@ -154,6 +179,15 @@ def custom_line(name: str | None, unit_price: Money | None, quantity: int) -> Or
     )
 
 
+def in_pieces(line: OrderLine) -> OrderLine:
+    """Return a line for a provider's list of items, which has neither units nor fractions."""
+    if not line.unit.is_divisible:
+        return replace(line, name=f"{line.name} ({line.unit.name})") if line.unit.name else line
+
+    name = f"{line.unit.format(line.quantity, Language.INDONESIAN)} {line.name}"
+    return replace(line, name=name, unit_price=line.amount, quantity=1, unit=NO_UNIT)
+
+
 def with_price(line: OrderLine, price: Money, options: tuple[ChosenOption, ...]) -> OrderLine:
     """Return the line with these options, priced at the variant's ``price`` plus surcharges."""
     unit_price = sum((each.surcharge for each in options), price)
@@ -165,7 +199,7 @@ def with_price(line: OrderLine, price: Money, options: tuple[ChosenOption, ...])
 def canonical_line(line: OrderLine) -> list[Any]:
     """Return what the recap's hash covers. A line lists only as much as it needs."""
     plain = [line.sku, line.name, line.unit_price.amount, line.quantity]
-    options = [[each.group, each.choice] for each in line.options]
+    options = [[option.group, option.choice] for option in line.repeated_options]
     if line.saving:
         return [*plain, options, line.note, line.price_kind, line.saving]
     return [*plain, options, line.note] if options or line.note else plain

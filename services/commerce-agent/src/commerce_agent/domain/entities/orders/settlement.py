@@ -28,6 +28,7 @@ from commerce_agent.domain.events.order_events import (
     OrderReversed,
     OrderWrittenOff,
 )
+from commerce_agent.domain.services.pricing import add_rounding
 from commerce_agent.domain.value_objects.deposits import DEFAULT_DUE_DAYS
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
@@ -56,6 +57,11 @@ class Settlement(OrderState):
         return self.payment_method is None or self.payment_method.needs_provider
 
     @property
+    def renews_link(self) -> bool:
+        """True if a new link is sent when a change of the order, which closed it, is dropped."""
+        return self.needs_link and self.notifies()
+
+    @property
     def awaits_cash(self) -> bool:
         """True for a cash or COD order that is placed and not paid yet."""
         return self.is_paid_at_hand_over and self.status is OrderStatus.CONFIRMED
@@ -73,6 +79,13 @@ class Settlement(OrderState):
         is_delivered = self.is_sent_cod and self.fulfilment_status is FulfilmentStatus.DELIVERED
         owes_only_customer = self.uncollected > 0 and self.outstanding.amount <= self.uncollected
         return self.awaits_cash and is_delivered and not owes_only_customer
+
+    @property
+    def awaits_payout(self) -> bool:
+        """True for a real parcel whose money a courier holds, or is on the way to collect."""
+        is_on_the_road = self.is_sent_cod and self.fulfilment_status is FulfilmentStatus.SHIPPED
+        is_with_courier = self.awaits_remittance or (self.awaits_cash and is_on_the_road)
+        return is_with_courier and self.outstanding.amount > 0 and not self.is_test
 
     @property
     def held_by_courier(self) -> Money:
@@ -251,6 +264,19 @@ class Settlement(OrderState):
         self.expires_at = until
         self._record(OrderHoldExtended(**self._event_fields(at), expires_at=until))
 
+    def time_lost(self, *, since: datetime, at: datetime) -> timedelta:
+        """Return the part of an outage that came after the time to pay began and is not added."""
+        began_at = self.reservation_start(self.confirmed_at or since)
+        start = max(since, began_at, self.lost_time_added_at or since)
+        if not self.can_expire or self.is_overdue(start):
+            return timedelta(0)
+        return max(at - start, timedelta(0))
+
+    def add_lost_time(self, deadline: datetime, *, at: datetime) -> None:
+        """Do as `hold_until`, with a deadline that makes up for `time_lost`."""
+        self.hold_until(deadline, at=at)
+        self.lost_time_added_at = at
+
     def open_payment_question(self, *, at: datetime) -> None:
         """Ask staff whether the order was paid."""
         self.payment_question_at = at
@@ -340,12 +366,19 @@ class Settlement(OrderState):
             )
         )
 
+    def round_total(self, amount: int) -> None:
+        """Change the total by a signed amount, so that it equals the money that came."""
+        self.charges = add_rounding(self.charges, Money(amount, self.currency))
+        self.terms = replace(self.terms, near_rounding=self.terms.near_rounding + amount)
+        if self.is_sent_cod:  # the courier's amount is fixed, so the customer's debt changes
+            self.uncollected += amount
+
     def withdraw(self, amount: int) -> None:
         """Count money that no longer pays the order. The caller decides what becomes of it."""
         self.paid -= amount
 
     def restore(self, amount: int) -> None:
-        """Count money that pays the order again, because its refund was reversed."""
+        """Count money that a reversed refund or a corrected receipt gives to the order."""
         self.paid += amount
 
     def advance(self, amount: int) -> None:

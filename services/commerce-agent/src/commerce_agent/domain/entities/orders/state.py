@@ -109,6 +109,8 @@ class OrderState(Aggregate):
     """Staff agreed the sale with the customer themselves, so it does not expire."""
     is_silent: bool = False
     """The customer gets only the messages about it that staff ask for."""
+    is_opening_balance: bool = False
+    """It stands for a debt from before the shop's books, which is neither a sale nor profit."""
     approval_requested_at: datetime | None = None
     """Since when the customer's yes waits for staff. A change to the recap ends the wait."""
     needs_prepayment: bool = False
@@ -117,8 +119,10 @@ class OrderState(Aggregate):
     """Since when staff are asked whether it was paid."""
     payment_known_at: datetime | None = None
     """When money last came, or staff last dealt with what is unpaid."""
+    lost_time_added_at: datetime | None = None
+    """When an outage last moved ``expires_at``. No time before this is added again."""
     at_counter: bool = field(default=False, init=False)
-    """True while it is placed, paid and handed over in one step. Only its events store this."""
+    """True while it is placed and handed over in one step. Only its events store this."""
     is_beside_basket: bool = field(default=False, init=False)
     """True while it is placed for a customer who may keep another draft. It is not stored."""
 
@@ -178,6 +182,15 @@ class OrderState(Aggregate):
     def notifies(self, chosen: bool | None = None) -> bool:
         """Check whether the customer is sent a message. ``chosen`` is staff's wish for this one."""
         return not self.is_silent if chosen is None else chosen
+
+    @property
+    def can_expire(self) -> bool:
+        """True while the reservation runs towards a payment deadline."""
+        return self.holds_stock and self.expires_at is not None and self.called_off is None
+
+    def deadline_ahead(self, at: datetime) -> datetime | None:
+        """Return the deadline to tell a customer. One that passed in an outage has yet to move."""
+        return None if self.is_overdue(at) else self.expires_at
 
     def is_overdue(self, at: datetime) -> bool:
         """Check whether the stock reservation has expired without payment."""

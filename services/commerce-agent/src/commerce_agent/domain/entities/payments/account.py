@@ -66,6 +66,8 @@ class PaymentAccount(Aggregate):
     version: int = 1
     uses_invoices: bool = False
     """A Xendit account whose payment links are legacy invoices instead of payment sessions."""
+    has_invoice_fallback: bool = True
+    """At Xendit, a link becomes an invoice where a session is impossible."""
     fee: int = 0
     """The provider's fee for each payment, in minor units, besides `fee_basis_points` of it."""
     fee_basis_points: int = 0
@@ -82,6 +84,7 @@ class PaymentAccount(Aggregate):
         secret_key_ciphertext: bytes,
         webhook_secret_ciphertext: bytes | None = None,
         simulated_only: bool = False,
+        has_invoice_fallback: bool = True,
         at: datetime,
     ) -> "PaymentAccount":
         """Create an account. The caller generates the id because the secrets are encrypted for it.
@@ -101,6 +104,7 @@ class PaymentAccount(Aggregate):
             secret_key_ciphertext=secret_key_ciphertext,
             webhook_secret_ciphertext=webhook_secret_ciphertext,
             simulated_only=simulated_only,
+            has_invoice_fallback=has_invoice_fallback,
         )
         account._record(
             PaymentAccountAdded(

@@ -117,6 +117,7 @@ class PaymentAttempt(Aggregate):
         at: datetime,
         page_token: str = "",
         code: PaymentCode | None = None,
+        closes_at: datetime | None = None,
     ) -> None:
         """Record that the checkout page or code exists. Raises `IllegalPaymentTransition`."""
         self._transition_to(PaymentStatus.OPEN, at)
@@ -124,6 +125,8 @@ class PaymentAttempt(Aggregate):
         self.provider_id = provider_id
         self.page_token = page_token
         self.code = code
+        if closes_at is not None:
+            self.closes_at = min(self.closes_at, closes_at)
 
     def close(self, *, at: datetime) -> None:
         """Bring the page's closing time forward, so that the next status check ends it."""

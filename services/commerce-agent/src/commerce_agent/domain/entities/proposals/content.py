@@ -1,4 +1,4 @@
-"""What a proposal holds: an order, a payment or a reply, as the chat gives it."""
+"""A proposal's content: an order, a payment or a reply, as the chat gives it."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -6,6 +6,7 @@ from enum import StrEnum
 from typing import ClassVar, TypeAlias
 
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, DealTerms
@@ -31,7 +32,9 @@ class ProposedLine:
     options: tuple[OptionRequest, ...] = ()
     note: str = ""
     agreed_price: Money | None = None
-    """The price of one unit with its options, if staff named one."""
+    """The price of one step with its options, if staff named one."""
+    unit: Unit = NO_UNIT
+    """The quantity counts its steps."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -81,7 +84,7 @@ class ProposedPayment:
     paid_at: datetime
     """The time of the message in which staff acknowledged it."""
     paid_before: Money
-    """What was recorded for the order when the chat was read."""
+    """The money recorded for the order when the chat was read."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,6 @@
 """Proposal entity: something that the agent has read in a chat, for staff to accept."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Any, Final, Self
@@ -11,17 +11,14 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedOrder,
     ProposedPayment,
 )
-from commerce_agent.domain.events.proposal_events import (
-    ProposalClosed,
-    ProposalCreated,
-)
-from commerce_agent.domain.value_objects.ids import ProposalId
+from commerce_agent.domain.events.proposal_events import ProposalClosed, ProposalCreated
+from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ConversationId, TenantId, new_id
 
 SAME_OCCASION: Final = timedelta(hours=12)
-"""How far apart two records of one sale or payment can be. A regular may repeat it each day."""
+"""The longest gap between two records of a sale or payment. A regular may repeat it each day."""
 
 
 class ProposalNotFound(NotFound):
@@ -126,6 +123,11 @@ class Proposal(Aggregate):
     def pays(self, order_id: UUID) -> bool:
         """Check for a payment of this recorded or proposed order."""
         return isinstance(self.content, ProposedPayment) and self.content.order_id == order_id
+
+    def move_payment(self, order_id: OrderId) -> None:
+        """Propose this payment for another order."""
+        assert isinstance(self.content, ProposedPayment)
+        self.content = replace(self.content, order_id=order_id)
 
     def require_open(self) -> None:
         """Raises `ProposalOutdated`, `ProposalDecided`."""

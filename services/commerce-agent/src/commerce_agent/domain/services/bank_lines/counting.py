@@ -37,6 +37,7 @@ def find_known(incoming: Sequence[BankLine], stored: Sequence[BankLine]) -> dict
     """
     known = _pair_by_id(incoming, stored)
     taken = {line.id for line in known.values()}
+    both = [*stored, *incoming]
     for key_of in _KEYS:
         free: dict[Hashable, list[BankLine]] = defaultdict(list)
         for line in stored:
@@ -45,7 +46,8 @@ def find_known(incoming: Sequence[BankLine], stored: Sequence[BankLine]) -> dict
 
         for line in incoming:
             others = [] if line.id in known else free.get((line.amount, key_of(line)), [])
-            same = next((other for other in others if _may_be_same(line, other)), None)
+            alike = (other for other in others if _may_be_same(line, other))
+            same = next((other for other in alike if not _are_successive(line, other, both)), None)
             if same is not None:
                 others.remove(same)
                 taken.add(same.id)
@@ -130,6 +132,16 @@ def _may_be_same(new: BankLine, old: BankLine) -> bool:
     return _may_be_same_posted(new, new.day, old, old.day)
 
 
+def _are_successive(new: BankLine, old: BankLine, lines: Sequence[BankLine]) -> bool:
+    """Check whether the balances prove that a pending line and an equal one are two transfers."""
+    if (new.day and old.day) or not _has_other_balance(new, old):
+        return False
+    balances = (new.balance, old.balance)
+    if any(line.balance in balances and line.amount != new.amount for line in lines):
+        return False  # another line ends at that balance too, so the bank may have reordered them
+    return new in lines_following([old], lines) or old in lines_following([new], lines)
+
+
 def _may_be_posted_as(pending: BankLine, posted: BankLine) -> bool:
     assert posted.day is not None
     read_on = pending.created_at.date()
@@ -159,6 +171,8 @@ def _may_be_same_posted(new: BankLine, new_day: date, old: BankLine, old_day: da
 
     if not is_same_source and (_has_whole_day(new) or _has_whole_day(old)):
         return True  # sources can order a day differently, so the number of lines decides
+    if _has_whole_day(new) and _has_whole_day(old):
+        return True  # so can a bank's PDF and its CSV file
     if new.booked_at and old.booked_at and abs(new.booked_at - old.booked_at) > CLOCK_SKEW:
         return _has_same_balance(new, old) and not is_same_source
     return not _has_other_balance(new, old)

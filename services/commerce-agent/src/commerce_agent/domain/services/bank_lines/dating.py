@@ -10,6 +10,7 @@ from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.bank_lines.origins import origin_of
 from commerce_agent.domain.value_objects.bank_readings import (
+    UNKNOWN_TIME,
     BadBankLine,
     BankReading,
     IncomingLine,
@@ -44,7 +45,7 @@ class BankCalendar:
         return min(datetime.combine(day, time.min, zone) for zone in (self.zone, self.shop_zone))
 
     def noon_of(self, day: date) -> datetime:
-        return datetime.combine(day, time(12), self.zone)
+        return datetime.combine(day, UNKNOWN_TIME, self.zone)
 
 
 def read_lines(

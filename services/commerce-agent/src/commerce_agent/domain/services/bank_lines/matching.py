@@ -1,4 +1,4 @@
-"""The rules by which a bank line stands for a recorded entry, or pays an order by itself."""
+"""The rules by which a bank line stands for a recorded entry."""
 
 from collections import defaultdict
 from collections.abc import Container, Iterator, Sequence
@@ -8,13 +8,9 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.domain.entities.bank_line import BankLine, LineLink, LineOrigin, LinkKind
-from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.entities.money_account import AccountKind
 from commerce_agent.domain.services.bank_lines.dating import POSTING_DELAY, BankCalendar
-from commerce_agent.domain.services.payments.unique_codes import coded_amounts
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.services.payments.near_amounts import max_distance
 
 MATCHER: Final = "bank"
 """The actor of what is booked or linked without a person."""
@@ -38,6 +34,19 @@ class RecordedEntry:
     recorded_at: datetime
     label: str = ""
     """Its orders' numbers, or its note."""
+    placed_at: datetime | None = None
+    """When a receipt's first order was placed."""
+    order_ids: tuple[UUID, ...] = ()
+    payer_id: UUID | None = None
+    """The one customer, or the account of `source`, that the money came from."""
+    payer: str = ""
+    """That customer's name."""
+    source: AccountKind | None = None
+    """The kind of account that paid it out, if a courier's or the QRIS account did."""
+
+    @property
+    def is_from_courier(self) -> bool:
+        return self.source is AccountKind.COURIER
 
     @property
     def id(self) -> UUID:
@@ -50,15 +59,24 @@ class RecordedEntry:
     def distance(self, line: BankLine) -> timedelta:
         return abs(self.at - line.paid_at)
 
+    def is_newer_than(self, line: BankLine, calendar: BankCalendar) -> bool:
+        """Check whether a line came before both the receipt's order and its stated date."""
+        if self.placed_at is None:
+            return False
+        return is_older(line, min(self.placed_at, self.at), calendar)
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Claimant:
-    """An order or a basket whose customer may transfer a certain amount."""
 
-    id: OrderId
-    customer_id: CustomerId
-    status: OrderStatus
-    confirmed_at: datetime | None
+def is_round(amount: int, currency: str) -> bool:
+    """Check for a multiple of Rp500 or of 50 cents, which unrelated payments often share."""
+    return amount % ((max_distance(currency) + 1) // 2) == 0
+
+
+def is_older(line: BankLine, moment: datetime, calendar: BankCalendar) -> bool:
+    """Check for proof that a line came before a moment, by more than entering a sale takes."""
+    earliest = moment - _EARLY_RECORDING
+    if line.booked_at is not None:
+        return line.booked_at < earliest
+    return line.created_at < earliest or calendar.day_of(line.paid_at) < calendar.day_of(earliest)
 
 
 def pair_with_entries(
@@ -83,7 +101,8 @@ def pair_with_entries(
             day = calendar.day_of(line.paid_at) + timedelta(days=gap)
             candidates = free.get((line.whole_amount, day), [])
             is_awaited = line.whole_amount in awaited
-            fitting = next((e for e in candidates if _fits(line, e, gap, is_awaited)), None)
+            in_time = (e for e in candidates if not e.is_newer_than(line, calendar))
+            fitting = next((e for e in in_time if _fits(line, e, gap, is_awaited)), None)
             if fitting is not None:
                 candidates.remove(fitting)
                 del waiting[line.id]
@@ -95,50 +114,10 @@ def is_accounted_for(line: BankLine, entries: Sequence[RecordedEntry]) -> bool:
     return any(e.amount == line.whole_amount and e.distance(line) <= MAX_GAP for e in entries)
 
 
-def sole_claimant(claimants: Sequence[Claimant]) -> Claimant | None:
-    """Return the only order that awaits an amount, unless another customer may have sent it."""
-    awaiting = [each for each in claimants if each.status is OrderStatus.CONFIRMED]
-    customers = {each.customer_id for each in claimants}
-    return awaiting[0] if len(awaiting) == 1 and len(customers) == 1 else None
-
-
-def may_be_transfer(line: BankLine) -> bool:
-    """Check whether the matcher may take a line for a customer's transfer."""
-    is_whole = line.amount == line.whole_amount
-    return line.is_open_to_matcher and line.is_credit and is_whole and line.origin is None
-
-
-def is_not_older(line: BankLine, confirmed_at: datetime | None) -> bool:
-    """Check for proof that a line is not older than an order. A bank's times are whole seconds."""
-    if line.not_before is None or confirmed_at is None:
-        return False
-    return line.not_before >= confirmed_at.replace(microsecond=0)
-
-
-def awaits_transfer(order: Order) -> bool:
-    return (
-        order.status is OrderStatus.CONFIRMED
-        and order.awaits_payment
-        and order.payment_method is PaymentMethod.BANK_TRANSFER
-    )
-
-
-def pays_by_itself(line: BankLine, order: Order, tenant: Tenant, account_number: str) -> bool:
-    """Check a line against the only order that awaits its amount."""
-    offered = [account.number for account in tenant.payment_settings.bank_accounts]
-    return (
-        may_be_transfer(line)
-        and awaits_transfer(order)
-        and account_number in offered
-        and line.whole_amount in coded_amounts(order)
-        and is_not_older(line, order.confirmed_at)
-        # A receipt for it may be among what the restore has lost.
-        and not tenant.awaits_review(order.confirmed_at)
-    )
-
-
 def _fits(line: BankLine, entry: RecordedEntry, gap: int, is_awaited: bool) -> bool:
     if entry.kind is LinkKind.RECEIPT and line.origin in (LineOrigin.QRIS, LineOrigin.OWN_TRANSFER):
+        return False
+    if abs(gap) > 1 and is_round(entry.amount, line.currency):
         return False
     if line.not_before is None or entry.recorded_at >= line.not_before - _EARLY_RECORDING:
         return True

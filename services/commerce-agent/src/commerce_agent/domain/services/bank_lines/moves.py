@@ -50,8 +50,6 @@ def suggest_move(
     holders = [
         account
         for account, held in balances.items()
-        if account.kind in (AccountKind.COURIER, AccountKind.PROVIDER, AccountKind.QRIS)
-        and not account.is_prepaid
-        and held == line.whole_amount
+        if account.pays_out and held == line.whole_amount
     ]
     return SuggestedMove(holders[0]) if line.is_credit and len(holders) == 1 else None

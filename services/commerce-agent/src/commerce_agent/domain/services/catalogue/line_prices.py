@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from decimal import Decimal
 
 from commerce_agent.domain.entities.catalogue.price_list import CustomerPrices
 from commerce_agent.domain.entities.orders.line import OrderLine
@@ -16,16 +17,43 @@ from commerce_agent.domain.value_objects.catalogue.prices import (
     VariantPrices,
     offer,
 )
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.money import Money
 
 
 def units_by_product(lines: Iterable[OrderLine]) -> Counter[ProductId]:
-    """Count each product's units over all its variants and options."""
+    """Add up each product's stored quantities, whatever their units."""
     units: Counter[ProductId] = Counter()
     for line in lines:
         units[line.product_id] += line.quantity
     return units
+
+
+@dataclass(slots=True)
+class Quantities:
+    """The quantity of each product in each of its units, as quantity prices count it."""
+
+    _whole_units: dict[tuple[ProductId, str], Decimal] = field(default_factory=dict)
+
+    @classmethod
+    def of(cls, lines: Iterable[OrderLine]) -> "Quantities":
+        quantities = cls()
+        for line in lines:
+            quantities.add(line.product_id, line.unit, line.quantity)
+        return quantities
+
+    def add(self, product_id: ProductId, unit: Unit, steps: int) -> None:
+        key = (product_id, unit.key)
+        self._whole_units[key] = self._whole_units.get(key, 0) + unit.to_units(steps)
+
+    def steps(self, product_id: ProductId, unit: Unit) -> int:
+        """Return the full steps of ``unit`` that the product's variants of that unit make."""
+        return int(self._whole_units.get((product_id, unit.key), 0) * unit.steps)
+
+    def for_line(self, line: OrderLine) -> int:
+        """Return the steps that count towards a line's quantity price."""
+        return self.steps(line.product_id, line.unit)
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,8 +76,8 @@ class LowerPrices:
     def apply(self, lines: Iterable[OrderLine]) -> tuple[OrderLine, ...]:
         """Price all lines of an order, starting from the regular price that each one has."""
         lines = tuple(lines)
-        units = units_by_product(lines)
-        return tuple(self._priced(each, units[each.product_id]) for each in lines)
+        quantities = Quantities.of(lines)
+        return tuple(self._priced(line, quantities.for_line(line)) for line in lines)
 
     def offer(self, variant_id: VariantId, regular: Money, units: int) -> Offer:
         """Return a variant's offer at these prices. A sale that an order keeps has no last day."""

@@ -1,11 +1,17 @@
 """Resolves requested options, by name or in a customer's words, against a product's groups."""
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.domain.value_objects.catalogue.options import ChosenOption, OptionGroup
+from commerce_agent.domain.value_objects.catalogue.options import (
+    MAX_COUNT,
+    ChosenOption,
+    OptionGroup,
+    counted_name,
+)
 from shared.kernel.errors import Detail, Invalid
 
 
@@ -34,6 +40,11 @@ class OptionRequest:
 
     choice: str
     group: str = ""
+    count: int = 1
+
+    @property
+    def label(self) -> str:
+        return counted_name(self.choice, self.count)
 
 
 _SYNONYMS: Final = {
@@ -54,42 +65,56 @@ _FILLERS: Final = frozenset({"pakai", "pake", "dengan", "with", "plus", "yang", 
 
 
 def choose_options(
-    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest]
+    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest], *, steps: int = 1
 ) -> tuple[ChosenOption, ...]:
     """Return the requested options in the product's order, with current surcharges.
 
+    A repeated choice counts once, with its largest count. ``steps`` is that of the variant's unit.
+
     Raises `UnknownOption`, `TooManyOptions`, `OptionRequired`.
     """
-    wanted = {find_option(groups, each) for each in requests}
-    chosen = tuple(each for each in _offered(groups) if each in wanted)
+    chosen = _resolve(groups, requests, steps)
     for group in groups:
-        if not group.multiple and sum(each.group == group.name for each in chosen) > 1:
-            raise TooManyOptions(
-                Detail("choose only one for %(name)s", name=group.name), choices=_listed([group])
-            )
-    answered = {each.group for each in chosen}
-    if missing := [each for each in groups if each.required and each.name not in answered]:
-        names = ", ".join(each.name for each in missing)
+        _check_count(group, _count_in(group, chosen))
+
+    if missing := [group for group in groups if _count_in(group, chosen) < group.min_count]:
+        names = ", ".join(group.name for group in missing)
         raise OptionRequired(
             Detail("a choice is required for: %(names)s", names=names), choices=_listed(missing)
         )
     return chosen
 
 
-def least_surcharge(groups: Sequence[OptionGroup], requests: Iterable[OptionRequest] = ()) -> int:
-    """Add up the requested options, and the cheapest choice of each required group left open.
+def count_repeats(
+    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest]
+) -> tuple[OptionRequest, ...]:
+    """Add up the requests that mean the same choice, in any words. Raises `UnknownOption`."""
+    counts: Counter[ChosenOption] = Counter()
+    for request in requests:
+        counts[find_option(groups, request)] += request.count
+    return tuple(
+        OptionRequest(option.choice, option.group, count) for option, count in counts.items()
+    )
 
-    Raises `UnknownOption`.
+
+def least_surcharge(
+    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest] = (), *, steps: int = 1
+) -> int:
+    """Add up, for one step, the requested options and the cheapest for each choice still required.
+
+    Raises `UnknownOption`, and `TooManyOptions` for a count that is out of range.
     """
-    chosen = {find_option(groups, request) for request in requests}
-    answered = {option.group for option in chosen}
-    left_open = [group for group in groups if group.required and group.name not in answered]
-    cheapest = [min(choice.surcharge.amount for choice in group.available) for group in left_open]
-    return sum(option.surcharge.amount for option in chosen) + sum(cheapest)
+    chosen = _resolve(groups, requests, steps)
+    total = sum(option.surcharge.amount for option in chosen)
+    for group in groups:
+        missing = group.min_count - _count_in(group, chosen)
+        if missing > 0:
+            total += min(choice.surcharge.amount for choice in group.available) // steps * missing
+    return total
 
 
 def find_option(groups: Sequence[OptionGroup], request: OptionRequest) -> ChosenOption:
-    """Return the one available choice that a request means. Raises `UnknownOption`."""
+    """Return the one available choice that a request means, as listed. Raises `UnknownOption`."""
     offered = _offered(groups)
     found = [each for each in offered if _is_named(each, request)]
     if not found and not request.group:
@@ -107,7 +132,45 @@ def find_option(groups: Sequence[OptionGroup], request: OptionRequest) -> Chosen
 
 def requests_for(options: Iterable[ChosenOption]) -> tuple[OptionRequest, ...]:
     """Return the requests that choose the same options again."""
-    return tuple(OptionRequest(each.choice, each.group) for each in options)
+    return tuple(OptionRequest(option.choice, option.group, option.count) for option in options)
+
+
+def _resolve(
+    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest], steps: int
+) -> tuple[ChosenOption, ...]:
+    counts: Counter[ChosenOption] = Counter()
+    for request in requests:
+        option = find_option(groups, request)
+        if not 1 <= request.count <= MAX_COUNT:
+            detail = Detail(
+                "the count of %(name)s must be 1 to %(limit)s", name=option.choice, limit=MAX_COUNT
+            )
+            raise TooManyOptions(detail)
+        counts[option] = max(counts[option], request.count)
+
+    chosen = (option for option in _offered(groups) if option in counts)
+    return tuple(option.for_line(counts[option], steps) for option in chosen)
+
+
+def _count_in(group: OptionGroup, options: Iterable[ChosenOption]) -> int:
+    return sum(option.count for option in options if option.group == group.name)
+
+
+def _check_count(group: OptionGroup, count: int) -> None:
+    """Refuse too many choices in a group, or another number than its exact one."""
+    if group.exactly and count != group.exactly:
+        error = TooManyOptions if count > group.exactly else OptionRequired
+        detail = Detail(
+            "choose exactly %(exactly)s for %(name)s, not %(count)s",
+            exactly=group.exactly,
+            name=group.name,
+            count=count,
+        )
+        raise error(detail, choices=_listed([group]))
+    if count > 1 and not (group.multiple or group.exactly):
+        raise TooManyOptions(
+            Detail("choose only one for %(name)s", name=group.name), choices=_listed([group])
+        )
 
 
 def _offered(groups: Sequence[OptionGroup]) -> list[ChosenOption]:
@@ -144,5 +207,6 @@ def _words(text: str) -> frozenset[str]:
 def _listed(groups: Iterable[OptionGroup]) -> list[dict[str, object]]:
     return [
         {"group": group.name, "choices": [each.name for each in group.available]}
+        | ({"exactly": group.exactly} if group.exactly else {})
         for group in groups
     ]

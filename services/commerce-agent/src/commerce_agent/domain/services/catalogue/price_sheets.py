@@ -8,6 +8,7 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.line_prices import NO_LOWER_PRICES, LowerPrices
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.catalogue.prices import Offer
+from commerce_agent.domain.value_objects.catalogue.units import Pack
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
 from shared.kernel.money import Money
 
@@ -32,20 +33,24 @@ class PriceSheet:
     lower: LowerPrices = NO_LOWER_PRICES
     agreed: tuple[AgreedPrice, ...] = ()
     """These replace the prices of every sheet, whether they are lower or higher."""
+    packs: Mapping[VariantId, Pack] = field(default_factory=dict)
+    """The content that each pack's price is for."""
 
     @classmethod
     def of(cls, products: Iterable[Product], lower: LowerPrices) -> "PriceSheet":
         regular: dict[VariantId, Money] = {}
         surcharges = {}
+        packs: dict[VariantId, Pack] = {}
         for product in products:
             regular |= {each.id: each.price for each in product.variants}
+            packs |= {variant.id: variant.pack for variant in product.variants if variant.pack}
             if product.option_groups:
                 surcharges[product.id] = tuple(
                     ChosenOption(group=group.name, choice=each.name, surcharge=each.surcharge)
                     for group in product.option_groups
                     for each in group.choices
                 )
-        return cls(regular=regular, surcharges=surcharges, lower=lower)
+        return cls(regular=regular, surcharges=surcharges, lower=lower, packs=packs)
 
 
 def price_lines(lines: Sequence[OrderLine], sheets: Sequence[PriceSheet]) -> tuple[OrderLine, ...]:
@@ -105,10 +110,10 @@ def _at_regular_price(
 ) -> OrderLine:
     if line.variant_id not in sheet.regular:
         return line
-    options = (
-        replace(each, surcharge=(_listed(line, each, sheets) or each).surcharge)
-        for each in line.options
-    )
+    options = []
+    for option in line.options:
+        listed = _listed(line, option, sheets)
+        options.append(listed.for_line(option.count, line.unit.steps) if listed else option)
     return with_price(line, sheet.regular[line.variant_id], tuple(options))
 
 

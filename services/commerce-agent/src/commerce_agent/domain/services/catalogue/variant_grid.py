@@ -70,7 +70,8 @@ def grid_of(axes: Sequence[Axis], product: Product | None = None) -> tuple[Cell,
         cells[position] = replace(
             cell,
             variant=variant,
-            model=variant or max(product.variants, key=lambda v: (_shared(cell, v), v.active)),
+            model=variant
+            or max(product.variants, key=lambda v: (_shared(cell, v), not v.pack, v.active)),
             on_sale=bool(variant and variant.active) or not was_offered,
         )
     return tuple(cells)

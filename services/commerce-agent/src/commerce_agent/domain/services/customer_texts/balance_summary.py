@@ -15,6 +15,7 @@ _TEXTS: Final = {
     "id": {
         "head": "🧾 *Rekap tagihan*\n{shop}, per {day}",
         "order": "*{number}*: sisa *{due}*",
+        "opening_balance": "Utang lama",
         "paid": "Total {total}, dibayar {paid}",
         "deducted": "Dipotong {amount}",
         "due": "Jatuh tempo {day}",
@@ -27,6 +28,7 @@ _TEXTS: Final = {
     "en": {
         "head": "🧾 *Your statement*\n{shop}, as of {day}",
         "order": "*{number}*: *{due}* to pay",
+        "opening_balance": "Old debt",
         "paid": "Total {total}, paid {paid}",
         "deducted": "Deducted {amount}",
         "due": "Due on {day}",
@@ -60,9 +62,14 @@ def balance_summary_text(
     return "\n\n".join((head, *orders, total, how_to_pay))
 
 
+def opening_balance_name(language: str) -> str:
+    return _TEXTS[language]["opening_balance"]
+
+
 def _order_lines(order: OwedOrder, language: str, timezone: str) -> Iterator[str]:
     words = _TEXTS[language]
-    yield words["order"].format(number=order.number, due=format_money(order.due, language))
+    name = words["opening_balance"] if order.is_opening_balance else order.number
+    yield words["order"].format(number=name, due=format_money(order.due, language))
     yield words["paid"].format(
         total=format_money(order.total, language), paid=format_money(order.paid, language)
     )

@@ -9,13 +9,14 @@ from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.entities.order_return import Return, ReturnReason
 from commerce_agent.domain.services.customer_texts.delivery import detail_lines
 from commerce_agent.domain.services.delivery.regions import Level, find_region
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 
-VariantNames: TypeAlias = Mapping[VariantId, tuple[str, bool]]
-"""Each variant's name, and whether it is in stock."""
+VariantNames: TypeAlias = Mapping[VariantId, tuple[str, bool, Unit]]
+"""Each variant's name, whether it is in stock, and its unit."""
 
 _TEXTS: Final = {
     "id": {
@@ -84,10 +85,12 @@ def change_requested_text(
     heading = withdrawn if is_withdrawn else words["change"]
     lines = [heading.format(number=order.number)]
     if request.cancels:
-        lines += [f"{line.quantity} × {line.name}" for line in order.lines]
+        lines += [
+            f"{line.unit.format(line.quantity, language)} × {line.name}" for line in order.lines
+        ]
         return "\n".join(lines)
 
-    lines += [_item_change_text(item, order, names, words) for item in request.items]
+    lines += [_item_change_text(item, order, names, language) for item in request.items]
     if address := _wanted_address(request):
         lines.append(words["address"].format(text=address))
     if request.note:
@@ -118,7 +121,8 @@ def return_requested_text(
     reasons = {each.reason for each in requested.lines}
     needs_photo = not requested.photo_ids and reasons != {ReturnReason.CHANGED_MIND}
     items = (
-        f"{each.quantity} × {each.name}" + (f" → {each.wanted.name}" if each.wanted else "")
+        f"{each.unit.format(each.quantity, language)} × {each.name}"
+        + (f" → {each.wanted.name}" if each.wanted else "")
         for each in requested.lines
     )
     photo = (words["no_photo"],) if needs_photo else ()
@@ -141,18 +145,20 @@ def _words(language: str) -> dict[str, str]:
     return _TEXTS.get(language, _TEXTS["id"])
 
 
-def _item_change_text(
-    item: ItemChange, order: Order, names: VariantNames, words: Mapping[str, str]
-) -> str:
+def _item_change_text(item: ItemChange, order: Order, names: VariantNames, language: str) -> str:
     """Write one change: "1 × Kopi → 2 × Kopi", or "+ 1 × Teh" for an added item."""
+    words = _words(language)
     line = order.line(item.line_id) if item.line_id else None
+    unit = line.unit if line else NO_UNIT
+    if item.variant_id and item.variant_id in names:
+        _, _, unit = names[item.variant_id]
     units = item.quantity
     if units is None:
         units = line.quantity if line else 1
     name = _wanted_name(item, line, names, words)
 
-    before = f"{line.quantity} × {line.name} → " if line else "+ "
-    after = f"{units} × {name}" if units else words["removed"]
+    before = f"{line.unit.format(line.quantity, language)} × {line.name} → " if line else "+ "
+    after = f"{unit.format(units, language)} × {name}" if units else words["removed"]
     return before + after
 
 
@@ -163,11 +169,11 @@ def _wanted_name(
     name = line.name if line else "…"
     keeps_variant = line and line.variant_id == item.variant_id
     if item.variant_id and not keeps_variant:
-        name, in_stock = names.get(item.variant_id, ("…", True))
+        name, in_stock, _ = names.get(item.variant_id, ("…", True, NO_UNIT))
         if not in_stock:
             name += words["sold_out"]
 
-    details = [option.choice for option in item.options or ()]
+    details = [option.label for option in item.options or ()]
     if item.note is not None:
         details.append(item.note or words["no_note"])
     return f"{name} ({'; '.join(details)})" if details else name

@@ -226,8 +226,8 @@ def recap_text(
     warnings = [
         words["repriced"].format(
             name=change.line.label,
-            was=format_money(change.line.unit_price, language),
-            now=format_money(change.price, language),
+            was=change.line.unit.format_price(change.line.unit_price, language),
+            now=change.line.unit.format_price(change.price, language),
         )
         for change in repriced
     ]
@@ -310,8 +310,8 @@ def placed_text(
         return "\n".join((*lines, "", placed_line(proofs, language)))
     if order.status.is_paid:
         lines.append(words["nothing_due"])
-    elif order.expires_at and order.payment_method is not PaymentMethod.COD:
-        until = deadline_text(order.expires_at, language, timezone=timezone, now=now)
+    elif (deadline := order.deadline_ahead(now)) and order.payment_method is not PaymentMethod.COD:
+        until = deadline_text(deadline, language, timezone=timezone, now=now)
         if not steps or order.is_paid_at_hand_over:
             lines.append(words["hold"].format(until=until))
     return "\n".join((*lines, "", words["how"], steps) if steps else lines)
@@ -334,10 +334,16 @@ def receipt_text(order: Order, language: str, *, method: str, paid_at: str) -> s
     words = _words(language)
     lines = "\n".join(_lines(order.lines, language))
     if len(lines) > _MAX_RECEIPT_LINES_LENGTH:
-        lines = words["items"].format(count=sum(each.quantity for each in order.lines))
+        count = sum(line.item_count for line in order.lines)
+        lines = words["items"].format(count=count)
     paid = words["paid_with"].format(method=", ".join(filter(None, (method, paid_at))))
     head = words["receipt"].format(number=order.number)
     return "\n".join((head, lines, *_totals(order, language), paid))
+
+
+def line_text(line: OrderLine, language: str) -> str:
+    """Format a line without its price: ``0,25 kg × Telur``."""
+    return f"{line.unit.format(line.quantity, language)} × {line.label}"
 
 
 def orders_text(orders: Sequence[Order], language: str) -> str:
@@ -515,11 +521,17 @@ def _lines(lines: Sequence[OrderLine], language: str) -> Iterator[str]:
 
 
 def _item(line: OrderLine, language: str) -> str:
-    parts = [f"{line.name} × {line.quantity} – {format_money(line.amount, language)}"]
+    unit = line.unit
+    quantity = unit.format(line.quantity, language)
+    parts = [f"{line.name} × {quantity} – {format_money(line.amount, language)}"]
     if line.saving:
         parts.append(lower_price_text(line, language))
+    elif unit.is_divisible:
+        parts.append(unit.format_price(line.list_price, language))
     if line.options:
-        extra = f" (+{format_money(line.surcharge, language)})" if line.surcharge.amount else ""
+        extra = (
+            f" (+{unit.format_price(line.surcharge, language)})" if line.surcharge.amount else ""
+        )
         parts.append(f"{options_text(line.options)}{extra}")
     if line.note:
         parts.append(_words(language)["note"].format(note=line.note))
@@ -574,6 +586,8 @@ _LEFT_OUT: Final = {
         "needs_choice": "⚠️ {name} belum masuk keranjang: varian atau opsinya perlu dipilih dulu.",
         "unclear": "⚠️ {name} belum masuk keranjang: tulisannya tidak cocok dengan katalog kami."
         " Mau yang mana, dan berapa?",
+        "not_in_steps": "⚠️ {name} belum masuk keranjang: kami tidak menjual pecahan itu."
+        " Mau dibulatkan jadi berapa?",
         "other_shop": "⚠️ Pesanan ini dari katalog toko lain, jadi tidak kami masukkan keranjang.",
     },
     "en": {
@@ -583,6 +597,8 @@ _LEFT_OUT: Final = {
         "needs_choice": "⚠️ {name} is not in the basket yet: please choose its variant or options.",
         "unclear": "⚠️ {name} is not in the basket yet: its line does not match our catalogue."
         " Which one would you like, and how many?",
+        "not_in_steps": "⚠️ {name} is not in the basket yet: we do not sell that fraction."
+        " How much would you like instead?",
         "other_shop": "⚠️ This order is from another shop's catalogue, so we have not added it.",
     },
 }

@@ -16,6 +16,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
 from commerce_agent.domain.services.customer_texts.payment_methods import instructions_text
 from commerce_agent.domain.services.customer_texts.proofs import proof_text
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.bank_readings import has_known_time
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -205,7 +206,7 @@ def payment_instructions(
         return None
     if method is PaymentMethod.BANK_TRANSFER and not settings.bank_accounts:
         return None
-    deadline = order.expires_at
+    deadline = order.deadline_ahead(now)
     until = deadline_text(deadline, language, timezone=timezone, now=now) if deadline else ""
     text = instructions_text(order, settings, language, until=until)
     return PaymentInstructions(text, settings.qris_image if method is PaymentMethod.QRIS else None)
@@ -224,10 +225,7 @@ def receipt_of(
     if not order.status.is_paid:
         return None
     parts = [each for each in payments if order.id in each.applied]
-    rows = [
-        (_method_name(order, each, language), _local_time(each.paid_at or each.status_at, timezone))
-        for each in parts
-    ]
+    rows = [(_method_name(order, each, language), _paid_when(each, timezone)) for each in parts]
     unpaid = {
         "credited": order.refunds.amount_credited,
         "waived": order.written_off_as(WriteOffKind.WAIVED),
@@ -257,6 +255,13 @@ def _method_name(order: Order, payment: Payment, language: str) -> str:
     if is_remitted or payment.is_advance:
         return "COD"
     return _METHODS.get(language, _METHODS["id"]).get(method) or method.replace("_", " ").upper()
+
+
+def _paid_when(payment: Payment, timezone: str) -> str:
+    paid_at = payment.paid_at
+    if paid_at and not has_known_time(paid_at, payment.amount.currency, timezone):
+        return f"{paid_at.astimezone(ZoneInfo(timezone)):%d/%m/%Y}"
+    return _local_time(paid_at or payment.status_at, timezone)
 
 
 def _local_time(moment: datetime | None, timezone: str) -> str:

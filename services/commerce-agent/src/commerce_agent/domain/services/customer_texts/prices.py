@@ -5,7 +5,7 @@ from typing import Final
 
 from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.services.customer_texts.delivery import day_text
-from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit, Units
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 
 _IN_PROGRESS: Final = (
@@ -24,9 +24,9 @@ _TEXTS: Final = {
         " Mau tambah {missing} lagi?",
     },
     "en": {
-        "quantity": "Quantity price {price} each (normally {regular})",
-        "price_list": "Reseller price {price} each (normally {regular})",
-        "sale": "Sale price {price} each (normally {regular})",
+        "quantity": "Quantity price {price}{each} (normally {regular})",
+        "price_list": "Reseller price {price}{each} (normally {regular})",
+        "sale": "Sale price {price}{each} (normally {regular})",
         "ready_on": "Ready on: {day}",
         "minimum": "⚠️ The minimum order for {name} is {minimum}, and your basket has {quantity}."
         " Would you like to add {missing} more?",
@@ -37,8 +37,9 @@ _TEXTS: Final = {
 def lower_price_text(line: OrderLine, language: str) -> str:
     """Name the sale, quantity or reseller price of a line that has one."""
     return _words(language)[line.price_kind].format(
-        price=format_money(line.unit_price, language),
-        regular=format_money(line.regular_unit_price, language),
+        price=line.unit.format_price(line.unit_price, language),
+        each="" if line.unit.name else " each",
+        regular=line.unit.format_price(line.regular_unit_price, language),
     )
 
 
@@ -50,9 +51,16 @@ def ready_lines(order: Order, language: str) -> Iterator[str]:
         yield _words(language)["ready_on"].format(day=day_text(order.ready.day, language))
 
 
-def minimum_text(language: str, *, name: str, minimum: int, quantity: int) -> str:
+def minimum_text(
+    language: str, *, name: str, minimum: int, quantity: Units, unit: Unit = NO_UNIT
+) -> str:
+    needed = unit.to_steps(minimum)
+    ordered = unit.to_steps(quantity)
     return _words(language)["minimum"].format(
-        name=name, minimum=minimum, quantity=quantity, missing=minimum - quantity
+        name=name,
+        minimum=unit.format(needed, language),
+        quantity=unit.format(ordered, language),
+        missing=unit.format(needed - ordered, language),
     )
 
 

@@ -3,10 +3,10 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import groupby
-from typing import Final
+from typing import Final, NamedTuple
 
-from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from shared.kernel.money import Money
 
 _MAX_NAMES_LENGTH: Final = 160
@@ -17,6 +17,8 @@ _TEXTS: Final = {
         "head": "📋 *Daftar harga*",
         "other": "Lainnya",
         "sold_out": "habis",
+        "sold_out_today": "habis hari ini",
+        "holds": "isi",
         "some_sold_out": "sebagian habis",
         "minimum": "min. {quantity}",
         "step": "beli {quantity}+ {price}",
@@ -30,9 +32,11 @@ _TEXTS: Final = {
         "head": "📋 *Price list*",
         "other": "Other",
         "sold_out": "sold out",
+        "sold_out_today": "sold out today",
+        "holds": "of",
         "some_sold_out": "some sold out",
         "minimum": "min. {quantity}",
-        "step": "{price} each for {quantity}+",
+        "step": "{price}{each} for {quantity}+",
         "more": "There are {count} more. Just say what you are looking for.",
         "page": "The full list: {url}",
         "categories": "📋 *Our categories*",
@@ -48,8 +52,8 @@ class ListedProduct:
 
     name: str
     category: str
-    prices: Mapping[Money, Sequence[str]]
-    """Each price with the names of its variants, the cheapest first."""
+    prices: Mapping[str, Sequence[str]]
+    """Each `price_text` with the names of its variants, the cheapest first."""
     axes: Sequence[Sequence[str]]
     """The values to choose from, such as the colours and the sizes."""
     sold_out: Sequence[str]
@@ -57,19 +61,39 @@ class ListedProduct:
     min_quantity: int
     quantity_prices: Sequence[QuantityPrice]
     """Empty unless all variants have the same."""
+    unit: Unit = NO_UNIT
+    """Set if all variants have the same."""
+    minimum_unit: Unit = NO_UNIT
+    sold_out_today: bool = False
+    """True if all that is sold out is so only for today."""
+
+
+class ShownVariant(NamedTuple):
+    """A variant in a product's text. The price is that of one step."""
+
+    name: str
+    price: Money
+    in_stock: bool
+    unit: Unit = NO_UNIT
+    content: str = ""
+    """The formatted content of a pack."""
+    sold_out_today: bool = False
+
+
+def price_text(variant: ShownVariant, language: str) -> str:
+    """Format the price of a whole unit, with a pack's content: ``Rp118.000/dus isi 40 pcs``."""
+    price = variant.unit.format_price(variant.price, language)
+    return f"{price} {_words(language)['holds']} {variant.content}" if variant.content else price
 
 
 def product_text(
-    name: str, description: str, variants: Sequence[tuple[str, Money, bool]], language: str
+    name: str,
+    description: str,
+    variants: Sequence[ShownVariant | tuple[str, Money, bool]],
+    language: str,
 ) -> str:
-    """Format a product in Markdown. A variant is its name, its price and whether it is in stock."""
-    sold_out = _words(language)["sold_out"]
-    prices = [
-        (f"{variant}: " if variant else "")
-        + format_money(price, language)
-        + ("" if in_stock else f" ({sold_out})")
-        for variant, price, in_stock in variants
-    ]
+    """Format a product in Markdown."""
+    prices = [_variant_line(ShownVariant(*variant), language) for variant in variants]
     return "\n".join(line for line in (f"**{name}**", description, *prices) if line)
 
 
@@ -100,15 +124,21 @@ def categories_text(categories: Sequence[str], language: str, url: str = "") -> 
     return "\n".join((*lines, *_page_line(url, language), words["which"]))
 
 
+def _variant_line(variant: ShownVariant, language: str) -> str:
+    line = ": ".join(filter(None, (variant.name, price_text(variant, language))))
+    sold_out = _words(language)["sold_out_today" if variant.sold_out_today else "sold_out"]
+    return line if variant.in_stock else f"{line} ({sold_out})"
+
+
 def _product_line(product: ListedProduct, language: str) -> str:
     remarks = "; ".join(_remarks(product, language))
-    line = f"• {product.name}{_prices(product, language)}"
+    line = f"• {product.name}{_prices(product)}"
     return f"{line} ({remarks})" if remarks else line
 
 
-def _prices(product: ListedProduct, language: str) -> str:
+def _prices(product: ListedProduct) -> str:
     """Format each price with its variants, or else the one price or the range."""
-    prices = {format_money(price, language): names for price, names in product.prices.items()}
+    prices = product.prices
     by_variant = "; ".join(f"{', '.join(names)} {price}" for price, names in prices.items())
     if len(prices) > 1 and len(by_variant) <= _MAX_NAMES_LENGTH:
         return f" – {by_variant}"
@@ -121,17 +151,23 @@ def _prices(product: ListedProduct, language: str) -> str:
 
 def _remarks(product: ListedProduct, language: str) -> Iterator[str]:
     words = _words(language)
+    unit = product.unit
+    sold_out = words["sold_out_today" if product.sold_out_today else "sold_out"]
     if not product.in_stock:
-        yield words["sold_out"]
+        yield sold_out
         return
     if product.min_quantity > 1:
-        yield words["minimum"].format(quantity=product.min_quantity)
+        minimum = product.minimum_unit.format(product.min_quantity, language)
+        yield words["minimum"].format(quantity=minimum)
     for step in product.quantity_prices:
-        price = format_money(step.price, language)
-        yield words["step"].format(quantity=step.min_quantity, price=price)
+        yield words["step"].format(
+            quantity=unit.number(step.min_quantity, language),
+            price=unit.format_price(step.price, language),
+            each="" if unit.name else " each",
+        )
     if names := ", ".join(product.sold_out):
         is_short = len(names) <= _MAX_NAMES_LENGTH
-        yield f"{words['sold_out']}: {names}" if is_short else words["some_sold_out"]
+        yield f"{sold_out}: {names}" if is_short else words["some_sold_out"]
 
 
 def _page_line(url: str, language: str) -> Iterator[str]:

@@ -67,10 +67,13 @@ def return_text(
         step = "settled"
     lines = [words[step].format(number=order.number, replacement=replacement)]
     if step == "cancelled":
-        lines += [f"{each.quantity} × {each.name}" for each in order_return.lines]
+        lines += [
+            f"{each.unit.format(each.quantity, language)} × {each.name}"
+            for each in order_return.lines
+        ]
     if status in (ReturnStatus.APPROVED, ReturnStatus.COMPLETED):
         lines += [
-            f"{each.quantity} × {each.name}"
+            f"{each.unit.format(each.quantity, language)} × {each.name}"
             + (
                 words["wanted"].format(name=each.wanted.name)
                 if each.wanted and step != "settled"

@@ -4,6 +4,8 @@
 
     2 x Gamis Aisyah, Navy / M [#GA-NV-M]
     + Bungkus: Kado
+    + 2 x Bros: Mawar
+    1,5 m x Kain Katun [#KATUN]
 
     Dari katalog https://example.com/shop/butik-sari
 
@@ -13,8 +15,15 @@ The customer can edit it before sending, so it has no price, and its names must 
 import re
 from collections.abc import Iterable
 from dataclasses import replace
+from decimal import Decimal
 from typing import Final
 
+from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
+from commerce_agent.domain.value_objects.catalogue.units import (
+    Unit,
+    UnreadableQuantity,
+    parse_quantity,
+)
 from shared.kernel import limits
 from shared.kernel.cart import MAX_CART_ITEMS, Cart, CartItem, CartOrigin
 
@@ -25,8 +34,8 @@ _WORDS: Final = {
 _SKU: Final = re.compile(rf"\[#([A-Za-z0-9._/-]{{1,{limits.SKU}}})\]")
 _QUANTITY: Final = re.compile(r"([0-9]{1,6}) ?[x×] (.+)", re.IGNORECASE)
 _PAGE: Final = re.compile(r"/shop/([a-z0-9-]+)", re.IGNORECASE)
-_UNREADABLE: Final = 0
-"""The quantity of a line that cannot be read."""
+_NO_COUNT: Final = 0
+"""The quantity of a line without a plain count. `read_quantity` may read it, given its unit."""
 
 
 def storefront_path(slug: str) -> str:
@@ -41,6 +50,39 @@ def option_name(group: str, choice: str) -> str:
     return " ".join(f"{group}: {choice}".split())
 
 
+def option_line(option: ChosenOption) -> str:
+    name = option_name(option.group, option.choice)
+    return name if option.count == 1 else f"{option.count} x {name}"
+
+
+def read_option_line(written: str) -> tuple[int, str]:
+    """Return the count and the name that `option_line` wrote."""
+    counted = _QUANTITY.fullmatch(written)
+    return (int(counted[1]), counted[2]) if counted else (1, written)
+
+
+def with_quantity(item: CartItem, steps: int, unit: Unit, language: str) -> CartItem:
+    """Give an item its quantity, as the message writes it."""
+    if not unit.name:
+        return replace(item, quantity=steps)
+    return replace(item, name=f"{unit.format(steps, language)} x {item.name}", quantity=_NO_COUNT)
+
+
+def read_quantity(item: CartItem, unit: Unit, language: str) -> tuple[Decimal, str]:
+    """Return a line's whole units and its name. It may leave its unit out, but not name another.
+
+    Raises `UnreadableQuantity`.
+    """
+    if item.quantity:
+        return Decimal(item.quantity), item.name
+
+    pattern = rf"(.{{1,20}}?) ?(?:{re.escape(unit.name)})? ?[x×] (.+)"
+    measured = re.fullmatch(pattern, item.name, re.IGNORECASE)
+    if not (measured and unit.name):
+        raise UnreadableQuantity
+    return parse_quantity(measured[1], language), measured[2]
+
+
 def lettering(text: str) -> str:
     """Reduce a text to its letters and digits, because ``wa.me`` spoils emoji on computers."""
     return "".join(filter(str.isalnum, text.casefold()))
@@ -51,7 +93,8 @@ def basket_message(items: Iterable[CartItem], *, shop: str, url: str, language: 
     greeting, source = _WORDS[language]
     lines = []
     for item in items:
-        lines.append(f"{item.quantity} x {item.name} [#{item.sku}]")
+        count = f"{item.quantity} x " if item.quantity else ""
+        lines.append(f"{count}{item.name} [#{item.sku}]")
         lines += (f"+ {option}" for option in item.options)
     return "\n".join([greeting.format(shop=shop), "", *lines, "", source.format(url=url)])
 
@@ -75,7 +118,7 @@ def read_basket_message(text: str, *, slug: str) -> Cart | None:
             origin = CartOrigin.OTHER_SHOP
     if len(items) > MAX_CART_ITEMS:
         last = MAX_CART_ITEMS - 1
-        items[last:] = [CartItem(name=f"{items[last].name} …", quantity=_UNREADABLE)]
+        items[last:] = [CartItem(name=f"{items[last].name} …", quantity=_NO_COUNT)]
     return Cart(items=tuple(items), origin=origin) if items else None
 
 
@@ -101,4 +144,4 @@ def _item(line: str) -> CartItem | None:
     sku = skus[-1] if skus else ""
     if counted := _QUANTITY.fullmatch(name):
         return CartItem(sku=sku, name=counted[2], quantity=int(counted[1]))
-    return CartItem(sku=sku, name=name, quantity=_UNREADABLE) if sku else None
+    return CartItem(sku=sku, name=name, quantity=_NO_COUNT) if sku else None

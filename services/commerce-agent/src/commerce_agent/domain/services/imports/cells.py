@@ -29,7 +29,8 @@ _NUMBER: Final = {
 }
 """Number patterns by decimal separator."""
 _SCALES: Final = {"k": 1000, "rb": 1000, "ribu": 1000, "jt": 10**6, "juta": 10**6}
-_SCALED: Final = re.compile(rf"(.*\d) ?({'|'.join(_SCALES)})", re.IGNORECASE)
+SCALE_PATTERN: Final = "|".join(_SCALES)
+_SCALED: Final = re.compile(rf"(.*\d) ?({SCALE_PATTERN})", re.IGNORECASE)
 _PIECE: Final = r"(?:pcs?|pieces?|units?|buah|bh|biji|porsi|botol|bungkus|pasang|lembar|ea)\.?$"
 _PIECES: Final = re.compile(rf"(?<=\d) ?{_PIECE}", re.IGNORECASE)
 _PER_PIECE: Final = re.compile(rf" ?(?:/|per) ?{_PIECE}", re.IGNORECASE)
@@ -126,6 +127,11 @@ def read_count(cell: Cell, decimal_sign: str = "") -> int:
     return int(number)
 
 
+def read_quantity(cell: Cell) -> Decimal:
+    """Read a quantity that the pipeline has written, which may have a fraction."""
+    return read_number(cell, "", ".")
+
+
 def read_keyword(cell: Cell) -> str:
     """Read a cell as normalized text for comparison with keywords."""
     return unicodedata.normalize("NFKC", read_text(cell)).lower().removesuffix(".")
@@ -150,6 +156,11 @@ def read_json_object(cell: Cell) -> dict[str, Any] | None:
     return parsed if isinstance(parsed, dict) else None
 
 
+def currency_pattern(currency: str) -> str:
+    """Return a regular expression for a currency's signs and code."""
+    return f"{_CURRENCY_SIGNS.get(currency, currency)}|{currency}"
+
+
 def bare_number(text: str, currency: str = "") -> str:
     """Strip the currency and the dash of ``Rp 50.000,-`` or, without a currency, a unit."""
     if text.isdecimal() and len(text) <= _MAX_NUMBER_LENGTH:
@@ -160,7 +171,7 @@ def bare_number(text: str, currency: str = "") -> str:
     if not currency:
         return _PIECES.sub("", plain)
     plain = _PER_PIECE.sub("", plain)
-    names = f"{_CURRENCY_SIGNS.get(currency, currency)}|{currency}"
+    names = currency_pattern(currency)
     inner = re.fullmatch(rf"(?:{names})? ?(.*?) ?(?:[.,]-+)? ?(?:{names})?", plain, re.IGNORECASE)
     return inner[1] if inner else plain
 
@@ -298,6 +309,16 @@ _GRAMS_PER_UNIT: Final = {
     "oz": Decimal("28.3495"),
 }
 _WEIGHT: Final = re.compile(r"([\d.,' ]{0,19}\d) ?([a-z]*)")
+
+
+def is_piece(word: str) -> bool:
+    """Check for a word such as "pcs", which a count may end in."""
+    return re.fullmatch(_PIECE, word, re.IGNORECASE) is not None
+
+
+def grams_in(unit: str) -> Decimal | None:
+    """Return the grams in a unit; ``None`` if it is no unit of weight."""
+    return _GRAMS_PER_UNIT.get(unit.lower())
 
 
 def read_grams(cell: Cell, header: str = "") -> int | None:

@@ -4,19 +4,28 @@ from collections.abc import Collection, Iterator
 from dataclasses import asdict, dataclass, field
 from datetime import date, datetime
 from enum import StrEnum
-from typing import Any, TypeAlias
+from typing import Any, Final, TypeAlias
 from uuid import UUID
 
 from commerce_agent.domain.entities.catalogue.variant import MAX_STOCK, Variant
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.catalogue.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup
 from commerce_agent.domain.value_objects.catalogue.prices import SalePrice
+from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
 Snapshot: TypeAlias = dict[str, dict[str, Any]]
 """The fields of a product and of each variant as JSON values, by their id."""
+_UNUSED: Final[dict[str, Any]] = {
+    "options": [],
+    "unit_name": "",
+    "pack": None,
+    "not_counted": False,
+}
+"""Left out of the record of what was created, which release 0.5.0 can then read."""
 
 
 class SkipReason(StrEnum):
@@ -54,7 +63,11 @@ class ProductChange:
         for key, now in snapshot(product).items():
             if key not in earlier:
                 # a sale ends by itself, which must not count as an edit of what was created
-                change.after[key] = {name: now[name] for name in now if name != "sale"}
+                change.after[key] = {
+                    name: value
+                    for name, value in now.items()
+                    if name != "sale" and (name, value) not in _UNUSED.items()
+                }
             elif names := [name for name in now if now[name] != earlier[key][name]]:
                 change.before[key] = {name: earlier[key][name] for name in names}
                 change.after[key] = {name: now[name] for name in names}
@@ -81,8 +94,12 @@ def snapshot(product: Product) -> Snapshot:
         "axes": [asdict(axis) | {"values": list(axis.values)} for axis in product.axes],
         "lead_days": product.lead_days,
         "min_quantity": product.min_quantity,
-        # no import sets these, so it is enough to see that somebody did
-        "has_terms": bool(product.option_groups or product.deposit),
+        "options": [
+            asdict(group) | {"choices": list(map(asdict, group.choices))}
+            for group in product.option_groups
+        ],
+        # no import sets a deposit, so its presence shows a manual edit
+        "has_terms": bool(product.deposit),
     }
     return {str(product.id): own} | {str(each.id): _fields(each) for each in product.variants}
 
@@ -98,9 +115,21 @@ def _fields(variant: Variant) -> dict[str, Any]:
         "attributes": dict(variant.attributes),
         "active": variant.active,
         "weight_grams": variant.weight_grams,
-        "track_stock": variant.track_stock,
+        # a pack follows its base in these two
+        "track_stock": variant.has_own_count,
+        "not_counted": variant.not_counted and not variant.pack,
+        "unit_name": variant.unit.name,
+        "pack": variant.pack and asdict(variant.pack),
         "has_terms": bool(variant.quantity_prices) or variant.low_stock_at is not None,
     }
+
+
+def _option_group(stored: dict[str, Any]) -> OptionGroup:
+    choices = [
+        OptionChoice(**choice | {"surcharge": Money(**choice["surcharge"])})
+        for choice in stored["choices"]
+    ]
+    return OptionGroup(**stored | {"choices": tuple(choices)})
 
 
 class Reversal:
@@ -158,7 +187,8 @@ class Reversal:
         """Check what the import created. Goods that were received for it count as an edit."""
         after = self.change.after[key]
         has_more = self._now[key].get("on_hand", 0) > after.get("on_hand", 0)
-        return has_more or any(self._is_field_edited(key, name) for name in after)
+        has_new_field = any(self._now[key].get(name) for name in _UNUSED.keys() - after.keys())
+        return has_more or has_new_field or any(self._is_field_edited(key, name) for name in after)
 
     def _is_field_edited(self, key: str, name: str) -> bool:
         if name == "on_hand":  # sales and deliveries move it too
@@ -187,6 +217,10 @@ class Reversal:
                 price=Money(old[0], variant.price.currency), last_day=date.fromisoformat(old[1])
             )
             self.product.set_sale(variant.id, sale, at=at)
+        elif name == "not_counted":
+            if not self.product.variant(variant.id).track_stock:
+                mode = StockMode.NOT_COUNTED if old else StockMode.MADE_TO_ORDER
+                self.product.change_variant(variant.id, stock_mode=mode, at=at)
         elif name == "cost" and old is not None:
             self.product.change_variant(variant.id, cost=Money(old, variant.price.currency), at=at)
         else:
@@ -204,6 +238,8 @@ class Reversal:
             case "axes":
                 axes = [Axis(**each | {"values": tuple(each["values"])}) for each in old]
                 product.set_axes(axes, at=at)
+            case "options":
+                product.set_option_groups(list(map(_option_group, old)), at=at)
             case "lead_days" | "min_quantity":
                 product.set_order_terms(**{name: old}, at=at)
             case _:

@@ -55,6 +55,10 @@ def specially_priced(order: Order) -> list[tuple[OrderLine, Money]]:
 
 
 def _agreed_price(line: OrderLine, unit_price: Money, product: Product) -> AgreedPrice:
-    regular = product.variant(line.variant_id).price
-    alike = frozenset(variant.id for variant in product.variants if variant.price == regular)
+    own = product.variant(line.variant_id)
+    alike = frozenset(
+        variant.id
+        for variant in product.variants
+        if (variant.price, variant.unit) == (own.price, own.unit)
+    )
     return AgreedPrice(line_id=line.id, variant_ids=alike, price=unit_price + line.surcharge * -1)

@@ -5,7 +5,7 @@ The corrected basket is priced on the order's own terms.
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 from typing import Any
 
 from commerce_agent.domain.entities.order import MAX_LINES, BadOrder, Order, OrderIncomplete
@@ -19,6 +19,7 @@ from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSE
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from shared.kernel.errors import Conflict, Detail, Invalid
 from shared.kernel.money import Money
 
@@ -129,15 +130,23 @@ def _values(order: Order, *, besides: Order) -> dict[str, Any]:
         "address": delivery.full_address,
         "location": delivery.location and delivery.location.url,
         "scheduled_at": delivery.scheduled_for and delivery.scheduled_for.isoformat(),
-        "items": [
-            {"name": f"{each.quantity} × {each.label}", "price": each.unit_price.amount}
-            for each in lines
-        ],
+        "items": [_item_value(line) for line in lines],
         "courier": delivery.quote and delivery.quote.name,
         "shipping_fee": sum_of(order.charges, ChargeKind.SHIPPING),
         "note": order.note,
         "total": order.total.amount,
     }
+
+
+def _item_value(line: OrderLine) -> dict[str, Any]:
+    """Describe a line in whole units. One with a unit also has the parts, for other languages."""
+    value = {
+        "name": f"{line.unit.format(line.quantity, Language.ENGLISH)} × {line.label}",
+        "price": line.unit.whole_price(line.unit_price).amount,
+    }
+    if not line.unit.name:
+        return value
+    return value | {"label": line.label, "quantity": line.quantity, "unit": asdict(line.unit)}
 
 
 def corrected_delivery(order: Order, request: CorrectionRequest) -> Delivery:
@@ -171,7 +180,7 @@ def merged_lines(
 ) -> tuple[OrderLine, ...]:
     """Join the wanted lines, each of which comes with the id of the line whose place it takes.
 
-    Refunded units stay on their lines.
+    Refunded units stay on their lines, and a pack keeps the count that the order has for it.
 
     Raises `OrderIncomplete`, `BadOrder`.
     """
@@ -183,12 +192,13 @@ def merged_lines(
         raise OrderIncomplete("An order needs an item. Cancel or refund it.", missing="lines")
     left = Counter({each.id: each.quantity for each in order.refunds.remaining(order.lines)})
     units.update({each.id: each.quantity - left[each.id] for each in order.lines})
+    packs = order.priced_packs | {line.variant_id: line.pack for line in order.lines}
     lines: dict[LineId, OrderLine] = {}
     for position, line in wanted:
         if position is not None and units[position]:
             lines[position] = old[position]
         if line.id not in old and units[line.id]:
-            lines.setdefault(line.id, line)
+            lines.setdefault(line.id, replace(line, pack=packs.get(line.variant_id, line.pack)))
     if len(lines) > MAX_LINES:
         raise BadOrder(Detail("an order has at most %(limit)s lines", limit=MAX_LINES))
     return tuple(replace(line, quantity=units[key]) for key, line in lines.items())

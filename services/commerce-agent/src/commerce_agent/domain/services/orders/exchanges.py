@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.order_return import (
 from commerce_agent.domain.entities.orders.errors import NotForSale
 from commerce_agent.domain.entities.orders.line import OrderLine, new_line
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.services.catalogue.line_prices import units_by_product
+from commerce_agent.domain.services.catalogue.line_prices import Quantities, units_by_product
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, offer_on, price_lines
 from commerce_agent.domain.services.orders.price_terms import unit_discounts
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
@@ -30,13 +30,8 @@ from commerce_agent.domain.services.returns import credit_shares
 from commerce_agent.domain.value_objects.catalogue.prices import Offer, PriceKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.terms import KeptDiscount, UnitDiscount, price_after
-from commerce_agent.domain.value_objects.pricing import (
-    Share,
-    StaffShippingFee,
-    allocate,
-    divide_half_up,
-)
-from shared.kernel.money import Money
+from commerce_agent.domain.value_objects.pricing import Share, StaffShippingFee, allocate
+from shared.kernel.money import Money, divide_half_up
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,17 +58,21 @@ class ExchangePrices:
         A product of the order is priced on its terms, and another one on today's.
         """
         had = units_by_product(self.order.lines)[product_id]
-        units = had + sum(
-            each.quantity
-            for each in self.lines
-            if each.wanted and each.wanted.product_id == product_id != each.product_id
-        )
+        product = self.products[product_id]
+        quantities = Quantities.of(self.order.lines)
+        for returned in self.lines:
+            if returned.wanted and returned.wanted.product_id == product_id:
+                unit = product.variant(returned.wanted.variant_id).unit
+                if (returned.product_id, returned.unit.key) != (product_id, unit.key):
+                    quantities.add(product_id, unit, returned.quantity)
 
         def on(variant_id: VariantId, *sheets: PriceSheet) -> Offer:
-            return offer_on((*sheets, self.today), variant_id, units) or old.offer
+            steps = quantities.steps(product_id, product.variant(variant_id).unit)
+            return offer_on((*sheets, self.today), variant_id, steps) or old.offer
 
         new = on(variant_id, *(self.terms.sheets if had else ()))
-        if product_id != old.product_id:
+        has_same_steps = product.variant(variant_id).unit.can_replace(old.unit)
+        if product_id != old.product_id or not has_same_steps:
             return new.price
         own = old.offer.price
         is_rebuilt = self.terms.agreed is not None and not self.order.terms.kept_discounts
@@ -103,7 +102,17 @@ def wanted_item(product: Product, variant_id: VariantId) -> WantedItem:
         sku=variant.sku,
         name=f"{product.name} {variant.name}".strip(),
         unit_price=variant.price.amount,
+        pack=variant.pack,
     )
+
+
+def require_same_steps(line: OrderLine, product: Product, variant_id: VariantId) -> None:
+    """Raise `BadReturn` unless the returned quantity means the same for the wanted variant."""
+    if not product.variant(variant_id).unit.can_replace(line.unit):
+        raise BadReturn(
+            "The replacement is sold in another unit or step. Refund this item, and make a new"
+            " order."
+        )
 
 
 def require_for_sale(line: OrderLine, product: Product, variant_id: VariantId) -> None:
@@ -175,6 +184,8 @@ def _cost(prices: ExchangePrices, returned: ReturnLine, wanted: WantedItem, cred
         name=wanted.name,
         unit_price=Money(price, order.currency),
         quantity=returned.quantity,
+        pack=wanted.pack,
+        unit=prices.products[wanted.product_id].variant(wanted.variant_id).unit,
     )
     if line.product_id == old.product_id:
         line = replace(line, options=old.options, note=old.note)
@@ -214,7 +225,10 @@ def _replacement_terms(prices: ExchangePrices) -> PriceTerms:
                 own |= {key: prices.price_of(old, product.id, key) for key in listed}
     quote = order.delivery.quote if order.delivery else None
     return PriceTerms(
-        sheets=(PriceSheet(regular=own), replace(prices.today, regular=today)),
+        sheets=(
+            PriceSheet(regular=own, packs=order.priced_packs),
+            replace(prices.today, regular=today),
+        ),
         tax=prices.terms.tax,
         shipping_fee=0,
         shipping_label=quote.name if quote else "",
@@ -230,7 +244,7 @@ def _fill(draft: Order, terms: PriceTerms, costs: Sequence[_Cost]) -> None:
         regular={e.variant_id: e.list_price for e, on in listed if e.unit_price != on.unit_price},
         surcharges={
             each.product_id: tuple(
-                o for e in lines if e.product_id == each.product_id for o in e.options
+                o for e in lines if e.product_id == each.product_id for o in e.listed_options
             )
             for each in lines
             if each.options

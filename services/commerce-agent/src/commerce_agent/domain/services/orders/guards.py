@@ -63,6 +63,7 @@ def require_one_debtor(order: Order) -> None:
 
 def require_cash_due(order: Order) -> None:
     """Raise `IllegalOrderTransition` or `CorrectionWaiting` unless cash can complete the order."""
+    order.require_goods()
     order.require_not_covered()
     if not order.runs_unpaid or order.called_off is not None:
         raise IllegalOrderTransition(

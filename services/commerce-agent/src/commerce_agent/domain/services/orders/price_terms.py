@@ -11,7 +11,14 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
-from commerce_agent.domain.services.pricing import Bill, ChargeKind, PriceTerms, price_on, sum_of
+from commerce_agent.domain.services.pricing import (
+    Bill,
+    ChargeKind,
+    PriceTerms,
+    add_rounding,
+    price_on,
+    sum_of,
+)
 from commerce_agent.domain.services.refund_shares import paid_shares
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.orders.terms import (
@@ -24,6 +31,7 @@ from commerce_agent.domain.value_objects.orders.terms import (
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Discount, Percent, TaxRule
+from shared.kernel.money import Money
 
 
 def has_terms(order: Order) -> bool:
@@ -92,11 +100,12 @@ def rebuilt_terms(
         tax=_charged_tax(order),
         service_fee=sum_of(flat, ChargeKind.SERVICE),
         unique_amount=sum_of(flat, ChargeKind.UNIQUE_AMOUNT),
+        near_rounding=order.terms.near_rounding,
         deposit=DepositTerms(by_staff_only=True),
         agreed=Bill(
             lines=order.lines,
             subtotal=order.subtotal,
-            charges=order.charges,
+            charges=add_rounding(order.charges, Money(-order.terms.near_rounding, order.currency)),
             included=order.included_charges,
             deposit=order.deposit,
         ),
@@ -120,7 +129,10 @@ def _with_stored_prices(
         now = today.regular.get(line.variant_id)
         regular |= {each.id: line.list_price for each in variants if each.price == now}
         if line.options:
-            surcharges[line.product_id] = (*line.options, *surcharges.get(line.product_id, ()))
+            surcharges[line.product_id] = (
+                *line.listed_options,
+                *surcharges.get(line.product_id, ()),
+            )
     regular |= {each.variant_id: each.list_price for each in order.catalogue_lines}
     return replace(today, regular=regular, surcharges=surcharges)
 

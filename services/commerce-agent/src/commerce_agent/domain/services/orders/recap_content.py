@@ -26,7 +26,13 @@ def recap_content(order: Order) -> RecapContent:
             for line in order.lines
         ),
         delivery=_digest(
-            order.id, order.replaces, *place, *parcel_names, courier, time or ready_day
+            order.id,
+            order.replaces,
+            *place,
+            *parcel_names,
+            courier,
+            time or ready_day,
+            *order.pack_contents,
         ),
         details=_digest(order.id, *recipient, *sender, order.note),
         has_note=bool(order.note),

@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import accumulate
+from typing import Final
 
 from commerce_agent.domain.entities.payments.courier_payout import (
     BadPayout,
@@ -15,6 +17,10 @@ from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
 from shared.kernel.errors import Detail
 from shared.kernel.money import Money
+
+_LIKELY_FEE_PERCENT: Final = 25
+_RATE_STEPS: Final = 200
+"""A round rate is a multiple of half a percent."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -92,6 +98,33 @@ def plan_payout(courier: CourierPosition, named: Sequence[CodParcel], paid: Mone
     return PayoutPlan(settled, left_over=max(left, 0))
 
 
+def require_whole_parcels(
+    courier: CourierPosition, named: Sequence[CodParcel], paid: Money
+) -> None:
+    """Refuse a payout that would leave money over, and name the fee that best explains it.
+
+    That is the smallest fee with a round rate, or else the smallest. The fee of many parcels can
+    be more than one parcel holds.
+
+    Raises `PayoutTooLow`.
+    """
+    fees = _completing_fees(courier, named, paid.amount)
+    if not fees or 0 in fees:
+        return
+    round_fees = [fee for fee in fees if _has_round_rate(fee, paid.amount, parcels=fees[fee])]
+    missing = min(round_fees or fees)
+    message = Detail(
+        "This is %(missing)s short of whole parcels. Enter what the courier kept as the fee.",
+        missing=format_money(Money(missing, paid.currency), "en"),
+    )
+    raise PayoutTooLow(message, missing=missing, parcels=fees[missing])
+
+
+def is_likely_fee(fee: int, gross: int) -> bool:
+    """Check whether a shortfall is small enough to be offered as a fee. Staff can type any."""
+    return fee * 100 <= gross * _LIKELY_FEE_PERCENT
+
+
 def find_parcels(parcels: Iterable[CodParcel], names: Iterable[str]) -> list[CodParcel]:
     """Return the parcels with these order ids, order numbers or tracking numbers, each once.
 
@@ -123,6 +156,31 @@ def find_parcels(parcels: Iterable[CodParcel], names: Iterable[str]) -> list[Cod
 
 def total_of(parcels: Iterable[CodParcel]) -> int:
     return sum(parcel.amount.amount for parcel in parcels)
+
+
+def _completing_fees(
+    courier: CourierPosition, named: Sequence[CodParcel], paid: int
+) -> dict[int, int]:
+    """Map each fee with which ``paid`` covers whole parcels to their number.
+
+    The courier may or may not have deducted what it paid ahead.
+    """
+    parcels = list(dict.fromkeys((*named, *courier.parcels)))
+    most = total_of(parcels) - courier.paid_ahead - paid
+    totals = accumulate(parcel.amount.amount for parcel in parcels)
+    return {
+        fee: count
+        for count, total in enumerate(totals, start=1)
+        for fee in (total - paid, total - paid - courier.paid_ahead)
+        if count >= len(named) and 0 <= fee <= most
+    }
+
+
+def _has_round_rate(fee: int, paid: int, *, parcels: int) -> bool:
+    gross = paid + fee
+    steps = round(fee * _RATE_STEPS / gross)
+    rounding = abs(fee - gross * steps / _RATE_STEPS)
+    return rounding < parcels and is_likely_fee(fee, gross)
 
 
 def _compact(name: str) -> str:

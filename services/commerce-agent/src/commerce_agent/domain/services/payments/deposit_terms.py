@@ -49,7 +49,7 @@ class DepositTerms:
         for line, share in zip(lines, shares, strict=True):
             rule = self.product_rules.get(line.product_id)
             if rule and rule.percent is None:
-                per_unit += rule.of(share, units=line.quantity)
+                per_unit += rule.of(share, units=line.unit.to_units(line.quantity))
             else:
                 is_made = line.product_id in self.made_to_order
                 covered[rule or settings.rule_for(total, is_made_to_order=is_made)] += share

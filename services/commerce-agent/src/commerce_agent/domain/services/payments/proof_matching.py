@@ -1,18 +1,23 @@
 """Matches the amounts read from a customer's receipts to what their orders and recap have due."""
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import combinations
 from typing import Final, NamedTuple
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payments.proof import ProofFile
+from commerce_agent.domain.services.payments.amount_search import find_fits
 from commerce_agent.domain.services.payments.deposits import dues_of
+from commerce_agent.domain.services.payments.near_amounts import (
+    NearRange,
+    near_outstanding,
+    near_range,
+)
 from commerce_agent.domain.services.pricing import total_before_payment
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.money import Money
 
-_MAX_ORDERS_IN_SUM: Final = 6
 _MAX_EARLIER_FILES: Final = 3
 
 
@@ -39,6 +44,12 @@ class Candidate:
     def due_by_any_method(self) -> set[int]:
         """Return `due`, also without the method's unique code, fee and rounding."""
         return self._also_without_fees(self.due())
+
+    def near_due(self) -> list[NearRange]:
+        """Return the amounts that settle each of `due`, once staff accept them."""
+        whole = near_outstanding(self.order)
+        code = whole.exact - whole.low
+        return [near_range(amount, code, self.order.currency) for amount in sorted(self.due())]
 
     def ever_asked(self) -> set[int]:
         """Return the amounts that a repeated or late receipt shows."""
@@ -94,23 +105,34 @@ def find_match(
 ) -> Match | None:
     """Find what a receipt pays, alone or with ``earlier`` ones that have matched nothing.
 
-    An exact amount wins over one without fees, then fewer files, then fewer orders, then the
-    earlier candidate. The match includes every ``named`` order, or the basket that replaces it.
+    An exact amount wins over one without fees, a repeated one and a near one. Then fewer files
+    win, then fewer orders, then the earlier candidate. The match includes every ``named`` order,
+    or the basket that replaces it.
     """
     recent = [other for other in earlier if other.read_amount][-_MAX_EARLIER_FILES:]
     file_groups = [(*others, file) for others in _subsets(recent)]
-    groups = [group for group in _order_groups(candidates) if _includes(group, named)]
 
     for amounts_of in (Candidate.due, Candidate.due_by_any_method):
-        totals = [_totals(group, amounts_of) for group in groups]
-        for files in file_groups:
-            for group, amounts in zip(groups, totals, strict=True):
-                if total_read(files) in amounts:
-                    return Match(files, tuple(candidate.order for candidate in group))
+        asked = {each: [*map(NearRange.only, sorted(amounts_of(each)))] for each in candidates}
+        if match := _first_match(file_groups, asked, named):
+            return match
 
     for candidate in candidates:
         if file.read_amount in candidate.ever_asked() and _includes([candidate], named):
             return Match((file,), (candidate.order,))
+    return _first_match(file_groups, {each: each.near_due() for each in candidates}, named)
+
+
+def _first_match(
+    file_groups: Sequence[tuple[ProofFile, ...]],
+    asked: Mapping[Candidate, Sequence[NearRange]],
+    named: Collection[Order],
+) -> Match | None:
+    fits = list(find_fits(sorted(set(map(total_read, file_groups))), asked))
+    for files in file_groups:
+        for group in (list(fit.parts) for fit in fits if fit.amount == total_read(files)):
+            if _includes(group, named) and not _has_change_and_original(group):
+                return Match(files, tuple(candidate.order for candidate in group))
     return None
 
 
@@ -119,25 +141,12 @@ def _subsets(files: Sequence[ProofFile]) -> Iterator[tuple[ProofFile, ...]]:
         yield from combinations(files, size)
 
 
-def _order_groups(candidates: Sequence[Candidate]) -> Iterator[tuple[Candidate, ...]]:
-    """Yield each order that is due, then their combinations. A change excludes its original."""
-    due = [candidate for candidate in candidates if candidate.due()]
-    yield from combinations(due, 1)
-    for size in range(2, _MAX_ORDERS_IN_SUM + 1):
-        for group in combinations(due[:_MAX_ORDERS_IN_SUM], size):
-            replaced = {candidate.order.replaces for candidate in group}
-            if not any(candidate.order.id in replaced for candidate in group):
-                yield group
+def _has_change_and_original(group: Sequence[Candidate]) -> bool:
+    replaced = {candidate.order.replaces for candidate in group}
+    return any(candidate.order.id in replaced for candidate in group)
 
 
 def _includes(group: Sequence[Candidate], named: Collection[Order]) -> bool:
     ids = {candidate.order.id for candidate in group}
     replaced = {candidate.order.replaces for candidate in group}
     return all(order.id in ids or order.id in replaced for order in named)
-
-
-def _totals(group: Sequence[Candidate], amounts_of: Callable[[Candidate], set[int]]) -> set[int]:
-    totals = {0}
-    for amounts in map(amounts_of, group):
-        totals = {total + amount for total in totals for amount in amounts}
-    return totals

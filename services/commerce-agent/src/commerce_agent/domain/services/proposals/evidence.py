@@ -1,4 +1,4 @@
-"""What code can prove about a proposal: who wrote its messages, and where its amounts stand.
+"""Checks a proposal's evidence: who wrote its messages, and where its amounts stand.
 
 The errors are written for the model, which may correct its proposal.
 """
@@ -104,7 +104,7 @@ def _amounts(content: ProposedOrder | ProposedPayment) -> Iterator[tuple[str, se
         return
     for line in content.lines:
         price = _major(line.agreed_price)
-        yield f"price of {line.name}", {price, price * line.quantity}
+        yield f"price of {line.name}", {price * line.unit.steps, price * line.quantity}
     deal = content.deal
     goods = _major(deal.goods_total)
     fee = _major(deal.shipping_fee)

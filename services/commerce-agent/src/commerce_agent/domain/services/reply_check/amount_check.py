@@ -8,7 +8,12 @@ import re
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
-from commerce_agent.domain.services.reply_check.derivation import TOTALS, Derivation, percent_of
+from commerce_agent.domain.services.reply_check.derivation import (
+    TOTALS,
+    Derivation,
+    option_count,
+    percent_of,
+)
 from commerce_agent.domain.services.reply_check.equations import equation_results
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.reply_check.figures import (
@@ -19,6 +24,7 @@ from commerce_agent.domain.services.reply_check.figures import (
     read_figures,
 )
 from commerce_agent.domain.services.reply_check.haggling import CustomerAmounts
+from commerce_agent.domain.services.reply_check.measures import times
 from commerce_agent.domain.services.reply_check.mentions import Products, full_name
 from commerce_agent.domain.services.reply_check.origins import Origin, Origins, role_name
 from commerce_agent.domain.services.reply_check.parsing import (
@@ -106,6 +112,8 @@ class _AmountCheck:
 
     def _is_shops(self, figure: Figure) -> bool:
         """An amount that the shop charges or gives, said of the right thing."""
+        if self._is_total_as_unit_price(figure):
+            return self._is_quoted(figure)
         return (
             self._is_computed(figure)
             or self._is_price(figure)
@@ -113,6 +121,21 @@ class _AmountCheck:
             or self._is_quoted(figure)
             or self._is_derived(figure)
         )
+
+    def _is_total_as_unit_price(self, figure: Figure) -> bool:
+        """The price of a step or of another named quantity, said as that of a kilo."""
+        suffix = self._reply.per_units.get(figure.amount.end)
+        if not (suffix and suffix.unit.is_divisible) or figure.roles - TOTALS - {Use.LIMIT}:
+            return False
+
+        products = self._products(figure)
+        sentence = self._reply.sentence(figure.clause)
+        unit_prices = self.derive.prices(products, {1}, sentence) | self._surcharges(figure)
+        unit_prices |= {price for product in products for _, price in product.quantity_prices}
+        counts = self.derive.quantities(sentence, products)
+        counts |= {product.unit.to_number(1) for product in products}
+        totals = {times(product.price_for(n), n) for product in products for n in counts}
+        return figure.value in totals - unit_prices
 
     def _is_aside(self, figure: Figure) -> bool:
         """A true number that is not stated as something to pay."""
@@ -130,6 +153,8 @@ class _AmountCheck:
         found: dict[Figure, Origin] = {}
         for figure in figures[:MAX_DOUBTS]:
             if not figure.value or equation_results(self._reply, figure):
+                continue
+            if self._is_total_as_unit_price(figure):
                 continue
             if origin := origins.find(figure.value, stated):
                 found[figure] = origin
@@ -155,7 +180,7 @@ class _AmountCheck:
     def _price_facts(self, figure: Figure, origin: Origin) -> list[str]:
         products = products_of(figure.subjects) or self._reply.about
         return [
-            f"{name} costs {self._evidence.money(product.price)}."
+            f"{name} costs {self._evidence.money(product.price)}{product.unit.per}."
             for name, product in self._evidence.index.by_price(products)
             if f"the price of {name}" not in origin.text
         ]
@@ -175,8 +200,11 @@ class _AmountCheck:
             if role in figure.roles and (known := self.derive.computed(figure, role)):
                 return f"the {role} amount is {' or '.join(map(money, sorted(known)[:3]))}"
         prices = "; ".join(
-            f"{full_name(each)} costs {money(each.price)}"
-            + "".join(f", {money(price)} from {n} pcs" for n, price in each.quantity_prices)
+            f"{full_name(each)} costs {money(each.price)}{each.unit.per}"
+            + "".join(
+                f", {money(price)} from {n} {each.unit.name or 'pcs'}"
+                for n, price in each.quantity_prices
+            )
             for each in sorted(self._products(figure), key=full_name)[:3]
         )
         if prices and not figure.is_charge:
@@ -226,7 +254,22 @@ class _AmountCheck:
         )
 
     def _products(self, figure: Figure) -> Products:
-        """Return the products whose price the amount may be: all, if it is tied to none."""
+        """Return the products whose price the amount may be. A unit after it narrows them."""
+        subjects = self._subjects(figure)
+        suffix = self._reply.per_units.get(figure.amount.end)
+        if suffix is None:
+            return subjects
+
+        names = {product.name for product in subjects}
+        in_unit = frozenset(
+            product
+            for product in self._evidence.index.products
+            if product.name in names and product.unit.key == suffix.unit.key
+        )
+        return subjects & in_unit or in_unit or subjects
+
+    def _subjects(self, figure: Figure) -> Products:
+        """Return the products that the amount is said of: all, if it is tied to none."""
         reply = self._reply
         everything = self._evidence.index.products
         if "=" in figure.lead and reply.masked[figure.amount.end :].lstrip().startswith("+"):
@@ -272,7 +315,7 @@ class _AmountCheck:
         if roles == {AmountRole.DISCOUNT} and any(figure.value in each for each in pairs):
             return True
         is_saving = AmountRole.DISCOUNT in roles or not (roles & CHARGES or self._is_plain(figure))
-        return is_saving and figure.value in {(b - a) * n for a, b in pairs for n in counts}
+        return is_saving and figure.value in {times(b - a, n) for a, b in pairs for n in counts}
 
     def _surcharges(self, figure: Figure) -> set[int]:
         """Return the surcharge of the option named last before an amount, or else after it."""
@@ -280,9 +323,13 @@ class _AmountCheck:
         sentence = self._reply.sentence(figure.clause)
         options = {each for product in self._evidence.facts.products for each in product.surcharges}
         before = text[sentence.start : figure.amount.start]
-        named = [(before.rfind(n.lower()), price) for n, price in options if n.lower() in before]
+        named = [(before.rfind(n.lower()), price, n) for n, price in options if n.lower() in before]
+        if named:
+            _, price, name = max(named)
+            return {price, price * option_count(name, before)}
+
         after = text[figure.amount.end : figure.clause.end]
-        return {max(named)[1]} if named else {price for n, price in options if n.lower() in after}
+        return {price for n, price in options if n.lower() in after}
 
     def _has_total_elsewhere(self, figure: Figure) -> bool:
         """Check whether "the total" must mean an order's, or the sum of several lines."""
@@ -334,7 +381,7 @@ class _AmountCheck:
         derive = self.derive
         sentence = self._reply.sentence(figure.clause)
         counts = derive.quantities(sentence, frozenset()) - {1}
-        multiples = {amount * count for amount in stated | derive.fees() for count in counts}
+        multiples = {times(amount, count) for amount in stated | derive.fees() for count in counts}
         sums = derive.sums(figure, self._required_charge(figure))
         return figure.value in multiples | sums | derive.without(figure)
 

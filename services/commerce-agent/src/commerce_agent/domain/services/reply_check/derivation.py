@@ -6,8 +6,8 @@ would be the result of some calculation.
 
 import math
 import re
-from collections import Counter
-from collections.abc import Collection, Iterator
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Set
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
@@ -21,6 +21,7 @@ from commerce_agent.domain.services.reply_check.figures import (
     Use,
     read_figures,
 )
+from commerce_agent.domain.services.reply_check.measures import times
 from commerce_agent.domain.services.reply_check.mentions import Products, full_name
 from commerce_agent.domain.services.reply_check.parsing import (
     ParsedText,
@@ -37,6 +38,7 @@ from commerce_agent.domain.services.reply_check.vocabulary import (
     content_words,
     words,
 )
+from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.replies import (
     AmountFact,
     AmountRole,
@@ -45,6 +47,7 @@ from commerce_agent.domain.value_objects.replies import (
 )
 
 TOTALS = frozenset({AmountRole.TOTAL, AmountRole.SUBTOTAL})
+_MULTIPLES = {"dua": 2, "two": 2, "dobel": 2, "double": 2, "tiga": 3, "three": 3, "triple": 3}
 _MAX_SUMS = 5000
 _TYPED = re.compile(
     r"\b(?:\w*price\w*|amount|(?:sub)?total|rates|options|vouchers?|description|name|note"
@@ -74,6 +77,17 @@ class Rate:
 
 def percent_of(match: re.Match[str]) -> Decimal:
     return Decimal(match[1].replace(",", "."))
+
+
+def option_count(name: str, text: str) -> int:
+    """Read the number beside an option's name: "ceker x2", "dobel ceker". It is 1 without one."""
+    option = re.escape(name.casefold())
+    number = rf"(\d\d?|{'|'.join(_MULTIPLES)})"
+    before = re.search(rf"\b{number} ?[x×]? {option}", text)
+    match = re.search(rf"{option}(?:nya)? ?[x×]? ?{number}[x×]?(?!\w)", text) or before
+    if match is None:
+        return 1
+    return _MULTIPLES.get(match[1]) or int(match[1])
 
 
 def _topic_words(text: ParsedText, span: Span) -> frozenset[str]:
@@ -160,7 +174,7 @@ class Derivation:
     def _customer_values(self) -> set[str]:
         return {amount.value for text in self._evidence.customer for amount in text.amounts}
 
-    def quantities(self, span: Span, products: Products) -> set[int]:
+    def quantities(self, span: Span, products: Products) -> set[Units]:
         """Return the counts in a span, or else those named earlier, asked for or ordered."""
         counts = within(self._reply.counts, span)
         if counts:
@@ -172,33 +186,34 @@ class Derivation:
         ordered = {line.quantity for line in lines if line.name in names}
         return {1, *ordered, *(each.value for each in counts)} - {0}
 
-    def prices(self, products: Products, quantities: set[int], span: Span) -> set[int]:
+    def prices(self, products: Products, quantities: Set[Units], span: Span) -> set[int]:
         """Return unit prices and line totals, also with the options that a span names."""
         text = self._reply.words_of(span).casefold()
         found: set[int] = set()
         for product in products:
-            options = [price for name, price in product.surcharges if name.casefold() in text]
+            named = [(name, price) for name, price in product.surcharges if name.casefold() in text]
+            options = [price for _, price in named]
+            counted = [price * option_count(name, text) for name, price in named]
             for n in quantities:
-                for extra in {0, sum(options), *options}:
-                    unit = product.price_for(n) + extra
-                    found |= {unit * n, (product.price + extra) * n}
-                    found |= {(product.price + product.saving + extra) * n}
-                    found |= {unit} if product.price_for(n) < product.price else set()
-                    together = product.price_for(max(n, self._units[product.name]))
-                    found |= {(together + extra) * n}
+                reached = product.price_for(n)
+                together = product.price_for(max(n, self._units[product.name, product.unit.key]))
+                prices = {reached, together, product.price, product.price + product.saving}
+                for extra in {0, sum(options), sum(counted), *options, *counted}:
+                    found |= {times(price + extra, n) for price in prices}
+                    found |= {reached + extra} if reached < product.price else set()
         return found
 
     @cached_property
-    def _units(self) -> Counter[str]:
-        """The units that the reply names of each product's variants, which count together."""
-        by_variant: dict[ProductFact, int] = {}
+    def _units(self) -> defaultdict[tuple[str, str], Units]:
+        """The quantities that the reply names, by product and unit: these count together."""
+        by_variant: dict[ProductFact, Units] = {}
         for mention in self._reply.mentions:
             quantity = self._reply.quantity(mention)
             if quantity and len(mention.products) == 1:
                 by_variant |= dict.fromkeys(mention.products, quantity)
-        units: Counter[str] = Counter()
+        units: defaultdict[tuple[str, str], Units] = defaultdict(int)
         for variant, quantity in by_variant.items():
-            units[variant.name] += quantity
+            units[variant.name, variant.unit.key] += quantity
         return units
 
     def sums(self, figure: Figure, required: Figure | None = None) -> set[int]:
@@ -236,7 +251,7 @@ class Derivation:
         found: set[int] = set()
         for count in within(self._reply.counts, self._reply.sentence(figure.clause)):
             if reached := [each for each in rows if each[0] <= count.value]:
-                found |= {max(reached)[1], max(reached)[1] * count.value}
+                found |= {max(reached)[1], times(max(reached)[1], count.value)}
         return found
 
     def adjusted(self, figure: Figure, bases: set[int]) -> set[int]:
@@ -346,7 +361,7 @@ class Derivation:
         if AmountRole.DISCOUNT in stated.roles:
             value = -value
         counts = within(self._reply.counts, stated.clause)
-        return {value, *(value * count.value for count in counts)}
+        return {value, *(times(value, count.value) for count in counts)}
 
     def _unstated_fees(self, figure: Figure, *, has_total: bool) -> set[int]:
         has_stated_only_prices = all(stated.is_named for stated in self.stated)

@@ -5,6 +5,7 @@ import re
 from commerce_agent.domain.services.reply_check.figures import Figure
 from commerce_agent.domain.services.reply_check.parsing import ParsedText, Range, within
 from commerce_agent.domain.services.reply_check.vocabulary import AMOUNT_MASK
+from commerce_agent.domain.value_objects.catalogue.units import Units
 
 _TIMES = re.compile(r"(\d{1,5})\s?(?:[a-z]+\s)?(?:[x×@]|kali)\s?¤|¤\s?(?:[x×]|kali)\s?(\d{1,5})")
 _OTHER_OPERATOR = re.compile(r"[-−%/]|\b(?:di)?kurang")
@@ -48,13 +49,16 @@ def _evaluate(reply: ParsedText, term: Range) -> int | None:
         if len(counts) == 1 and operator in ("/", "÷"):
             divisor = counts[0].value
             is_exact = len(parts) == 1 and divisor > 0 and value % divisor == 0
-            return value // divisor if is_exact else None
+            return int(value // divisor) if is_exact else None
 
         times = _TIMES.search(text)
         is_lone_amount = len(parts) == 1 and not times
         if is_lone_amount or _OTHER_OPERATOR.search(text) or len(counts) != bool(times):
             return None  # "2 donat (Rp10.000) =" is checked as a price
-        total += sign * value * (int(times[1] or times[2]) if times else 1)
+        factor: Units = int(times[1] or times[2]) if times else 1
+        if counts and counts[0].is_measure:
+            factor = counts[0].value
+        total += sign * round(value * factor)
     return total if total >= 0 else None
 
 

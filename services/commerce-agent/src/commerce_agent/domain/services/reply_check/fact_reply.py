@@ -14,6 +14,7 @@ from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import (
     AmountRole,
+    LineFact,
     OrderFact,
     ProductFact,
     TurnFacts,
@@ -115,10 +116,14 @@ class _Answer:
 
     def _order(self, order: OrderFact) -> str:
         total = next((each.value for each in order.amounts if each.role is AmountRole.TOTAL), 0)
-        lines = ", ".join(f"{line.quantity} × {line.name}" for line in order.lines)
+        lines = ", ".join(map(self._line, order.lines))
         text = self.texts["part_paid" if order.part_paid else order.status]
         paid = self._money(order.part_paid)
         return text.format(number=order.number, total=self._money(total), lines=lines, paid=paid)
+
+    def _line(self, line: LineFact) -> str:
+        steps = line.unit.to_steps(line.quantity)
+        return f"{line.unit.format(steps, self._language)} × {line.name}"
 
     def _products(self, draft: str) -> Iterator[str]:
         """Describe the products that the customer asked about, or else those in the draft."""
@@ -137,7 +142,8 @@ class _Answer:
     def _product(self, variants: Sequence[ProductFact], asked: Sequence[ProductFact]) -> str:
         """Give the price and the choices by axis. ``asked`` are sold out, and are named first."""
         name = variants[0].name if variants[1:] else full_name(variants[0]).replace(" / ", " ")
-        low, high = (self._money(pick(each.price for each in variants)) for pick in (min, max))
+        by_price = sorted(variants, key=lambda variant: variant.price)
+        low, high = (self._money(end.price) + end.unit.per for end in (by_price[0], by_price[-1]))
         price = self.texts["price" if low == high else "range"]
         parts = [price.format(name=name, price=low, highest=high)]
         offered = [axes(each) for each in variants if each.in_stock is not False]

@@ -5,8 +5,9 @@ from functools import cached_property
 
 from commerce_agent.domain.services.reply_check.evidence import Evidence
 from commerce_agent.domain.services.reply_check.figures import ROLE_WORDS, Figure, Use
+from commerce_agent.domain.services.reply_check.measures import Count, times
 from commerce_agent.domain.services.reply_check.mentions import full_name, is_model_number
-from commerce_agent.domain.services.reply_check.parsing import Count, ParsedText, Range, within
+from commerce_agent.domain.services.reply_check.parsing import ParsedText, Range, within
 from commerce_agent.domain.services.reply_check.vocabulary import NOT, UNIT, words
 
 _THOUSAND = 1000
@@ -40,7 +41,7 @@ class CustomerAmounts:
         texts = self._evidence.customer
         found = {int(each.value) for text in texts for each in text.amounts if each.value.isdigit()}
         found |= {
-            each.value for text in texts for each in text.counts if self._is_short(text, each)
+            int(each.value) for text in texts for each in text.counts if self._is_short(text, each)
         }
         is_rupiah = self._evidence.currency == "IDR"
         return {each * _THOUSAND if is_rupiah and each < _THOUSAND else each for each in found}
@@ -51,7 +52,7 @@ class CustomerAmounts:
         if self._evidence.currency != "IDR":
             return self.values
         return self.values | {
-            count.value * _THOUSAND
+            times(_THOUSAND, count.value)
             for text in self._evidence.customer
             for count in text.counts
             if count.value >= _MIN_SHORT_AMOUNT and not _is_counted(text, count)
@@ -94,7 +95,7 @@ class CustomerAmounts:
 
     def _is_short(self, text: ParsedText, count: Count) -> bool:
         """Check whether a bare number may be a price in thousands, and not a number of pieces."""
-        return not _is_counted(text, count) and self._is_offer(count.value * _THOUSAND)
+        return not _is_counted(text, count) and self._is_offer(times(_THOUSAND, count.value))
 
     def _is_price(self, reply: ParsedText, count: Count) -> bool:
         clause = reply.clause_at(count)
@@ -125,4 +126,4 @@ def _is_counted(text: ParsedText, count: Count) -> bool:
     """Check whether a number stands beside a unit or a word for a quantity."""
     after = text.text[count.end :].lstrip()
     before = text.text[: count.start][-20:]
-    return bool(_COUNTS_AFTER.match(after) or _COUNTS_BEFORE.search(before))
+    return count.is_measure or bool(_COUNTS_AFTER.match(after) or _COUNTS_BEFORE.search(before))

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
+from commerce_agent.domain.services.reply_check.measures import Measures
 from commerce_agent.domain.services.reply_check.vocabulary import is_filler, stem
 from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
 
@@ -67,9 +68,12 @@ class ProductIndex:
     def __init__(self, facts: TurnFacts) -> None:
         listed = {full_name(each): each for each in facts.products}
         lines = [line for order in facts.orders for line in order.lines]
-        listed = {each.name: ProductFact(each.name, "", 0) for each in lines} | listed
+        listed = {
+            each.name: ProductFact(each.name, "", 0, unit=each.unit) for each in lines
+        } | listed
         ordered = (replace(listed[e.name], price=e.price, saving=e.saving) for e in lines)
         self.products: Products = frozenset((*facts.products, *ordered))
+        self.measures = Measures({product.unit for product in self.products})
         self._by_word: dict[str, set[ProductFact]] = {}
         for product in self.products:
             for key in keys(full_name(product)):
@@ -132,6 +136,8 @@ class ProductIndex:
             return None
         if own := [each for each in products if each.name in names and not words & keys(each.name)]:
             return Mention(start, end, _closest(own, words), is_variant=True)
+        if len(run) == 1 and text[start].isdigit() and any(p.unit.is_divisible for p in before):
+            return None  # "telur 1 kg" does not name "Gula 1 kg"
         other = _PROPER_NOUN.match(text, end)
         is_complete = any(words & keys(full_name(each).partition(" ")[2]) for each in products)
         if other and not is_complete and text[start].isupper() and self._is_foreign(other[1]):

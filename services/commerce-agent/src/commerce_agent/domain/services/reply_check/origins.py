@@ -23,6 +23,7 @@ from commerce_agent.domain.services.reply_check.mentions import Products, full_n
 from commerce_agent.domain.services.reply_check.parsing import ParsedText, products_of
 from commerce_agent.domain.services.reply_check.vocabulary import PERCENT, content_words
 from commerce_agent.domain.services.text.number_words import find_numbers
+from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, FactKind
 from llm_worker.domain.services.doubts import DoubtKind
 
@@ -91,7 +92,7 @@ class Origins:
         for name, product in self._evidence.index.by_price(products):
             yield product.price, f"the price of {name}"
             for minimum, price in product.quantity_prices:
-                yield price, f"the price of {name} from {minimum} pcs"
+                yield price, f"the price of {name} from {minimum} {product.unit.name or 'pcs'}"
             if product.saving:
                 yield product.price + product.saving, f"the regular price of {name}"
                 yield product.saving, f"the saving on {name}"
@@ -145,7 +146,7 @@ class Origins:
     @cached_property
     def _counts(self) -> list[Decimal]:
         """The numbers of pieces, people, days or kilograms in the chat and in its orders."""
-        found: list[Decimal | int] = []
+        found: list[Decimal | Units] = []
         for text in self._chat:
             found += [count.value for count in text.counts]
             # "berempat" is a group of four
@@ -153,12 +154,14 @@ class Origins:
             numerals = " ".join(word.removeprefix("ber") for word in words)
             found += [number.value for number in find_numbers(numerals)]
         found += [line.quantity for order in self._evidence.facts.orders for line in order.lines]
-        return list(dict.fromkeys(Decimal(n) for n in found if n > 0 and n != 1))[:_MAX_COUNTS]
+        return list(dict.fromkeys(Decimal(str(n)) for n in found if n > 0 and n != 1))[:_MAX_COUNTS]
 
     @cached_property
     def _pack_sizes(self) -> list[Decimal]:
         """The numbers in the names and descriptions of products: "isi 12"."""
-        texts = sorted({f"{full_name(each)} {each.description}" for each in self._products})
+        texts = sorted(
+            {f"{full_name(each)} {each.description}; {each.holds}" for each in self._products}
+        )
         numbers = (number.value for text in texts for number in find_numbers(text))
         return list(dict.fromkeys(each for each in numbers if each > 1))[:_MAX_COUNTS]
 
@@ -230,7 +233,7 @@ class Origins:
 
     def _basket(self, text: ParsedText) -> Terms:
         """Return the sums of the lines that a text lists: "2 donat dan 1 kopi"."""
-        lines: dict[tuple[Products, tuple[int, ...]], Terms] = {}
+        lines: dict[tuple[Products, tuple[Units, ...]], Terms] = {}
         for mention in text.mentions:
             # in "bakso 3 dimsum 2", the number on either side of a name may be its quantity
             counts = text.quantities(mention) or (1,)
@@ -239,12 +242,12 @@ class Origins:
             )
         return _subset_sums(lines.values())
 
-    def _line(self, products: Products, count: int) -> Terms:
+    def _line(self, products: Products, count: Units) -> Terms:
         units = self._terms(
             (product.price_for(count), f"the price of {name}")
             for name, product in self._evidence.index.by_price(products)
         )
-        return _times(units, Decimal(count))
+        return _times(units, Decimal(str(count)))
 
     def _multiples(self, units: Terms) -> Terms:
         return _merge(*(_times(units, count) for count in self._counts))

@@ -4,9 +4,11 @@ import re
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from itertools import filterfalse
 from typing import TypeVar
 
 from commerce_agent.domain.services.reply_check.clauses import Clause, split_clauses
+from commerce_agent.domain.services.reply_check.measures import Count
 from commerce_agent.domain.services.reply_check.mentions import Mention, ProductIndex, Products
 from commerce_agent.domain.services.reply_check.scan import MASK, Span, mask, scan
 from commerce_agent.domain.services.reply_check.vocabulary import (
@@ -15,6 +17,7 @@ from commerce_agent.domain.services.reply_check.vocabulary import (
     UNIT,
     content_words,
 )
+from commerce_agent.domain.value_objects.catalogue.units import Units
 
 S = TypeVar("S", bound=Span)
 
@@ -41,17 +44,9 @@ STOCK_BEFORE = re.compile(
     _FLAGS,
 )
 _PIECES_AFTER = re.compile(rf"\s(?:{UNIT}|left|in\sstock)\b", _FLAGS)
+_CONTENT_BEFORE = re.compile(r"(?:\b(?:(?:ber)?isi(?:nya)?|of|holds|contains)\s|[@=]\s?)\Z", _FLAGS)
 _PRICE_WORD = re.compile(r"harga|price|cost|@", _FLAGS)
 _AFTER_NAME = re.compile(r"(?:nya)?[\s:(-]{0,3}(?:[x×]\s?|sebanyak\s)?", _FLAGS)
-
-
-@dataclass(frozen=True, slots=True)
-class Count:
-    """A number of pieces."""
-
-    start: int
-    end: int
-    value: int
 
 
 class ParsedText:
@@ -69,7 +64,11 @@ class ParsedText:
         digits = (each for each in found.amounts if found.text[each.start].isdigit())
         inner = [e for e in digits for n in names if n.start < e.start < e.end <= n.end]
         definite = [each for each in found.amounts if not (each.is_bare or each in inner)]
-        self.mentions = index.find(mask(found.text, definite), about) if definite else names
+        suffixes = (index.measures.per_unit(found.text, amount.end) for amount in definite)
+        self.per_units = {suffix.start: suffix for suffix in suffixes if suffix}
+        """The units of prices, by the end of their amounts."""
+        prices: list[Span] = [*definite, *self.per_units.values()]
+        self.mentions = index.find(mask(found.text, prices), about) if prices else names
         named = mask(found.text, self.mentions)
         self._list_numbers = {match.start(1) for match in _LIST_NUMBER.finditer(found.text)}
         amounts = [
@@ -83,10 +82,14 @@ class ParsedText:
         names = [each for each in self.mentions if each.is_full]
         self.masked = mask(mask(found.text, [*hidden, *names]), self.amounts, AMOUNT_MASK)
         """``text`` without amounts, codes and product names, whose words claim nothing."""
-        self._rest = mask(self.masked, self.mentions)
+        self._rest = mask(mask(self.masked, self.mentions), self.per_units.values())
+        measures = list(filter(self._is_count, index.measures.find(mask(self._rest, large))))
+        self._rest = mask(self._rest, measures)
         self.clauses = split_clauses(self.masked)
         self._starts = [each.start for each in self.clauses]
-        self.counts = sorted({*self._counts(), *large}, key=lambda each: each.start)
+        self._contents = {product.holds for product in index.products if product.holds}
+        counts = filterfalse(self._is_content, {*self._counts(), *large, *measures})
+        self.counts = sorted(counts, key=lambda each: each.start)
 
     def clause_at(self, span: Span) -> Clause:
         return self.clauses[max(0, bisect_right(self._starts, span.start) - 1)]
@@ -117,11 +120,11 @@ class ParsedText:
             text = pattern.sub(" ", text)
         return content_words(text)
 
-    def quantity(self, mention: Mention) -> int | None:
+    def quantity(self, mention: Mention) -> Units | None:
         """Return the count that stands next to a name: "2 donat", "donat x2"."""
         return next(iter(self.quantities(mention)), None)
 
-    def quantities(self, mention: Mention) -> tuple[int, ...]:
+    def quantities(self, mention: Mention) -> tuple[Units, ...]:
         """Return the counts right before and right after a name, in that order."""
         before = (
             count
@@ -149,6 +152,20 @@ class ParsedText:
         is_stock = match and (match["word"] or int(digits) in self._stocks)
         return Count(number.start, number.end, int(digits)) if is_stock or is_pieces else None
 
+    def _is_content(self, count: Count) -> bool:
+        """Check for the 40 of "1 dus isi 40", which is neither ordered nor in stock."""
+        if count.value not in self._contents:
+            return False
+        return bool(_CONTENT_BEFORE.search(self.text, max(0, count.start - 12), count.start))
+
+    def _is_count(self, number: Span) -> bool:
+        """Check that a number is no time, size or position in a list."""
+        return not (
+            number.start in self._list_numbers
+            or _NOT_A_COUNT.match(self._rest, number.end)
+            or _LABEL.search(self._rest, max(0, number.start - 9), number.start)
+        )
+
     def _counts(self) -> Iterator[Count]:
         text = self._rest
         for number in self.scan.numbers:
@@ -156,10 +173,8 @@ class ParsedText:
             end = number.end
             if (
                 text[start] in (MASK, AMOUNT_MASK)
-                or start in self._list_numbers
                 or text[max(0, start - 2) : end] == f"{MASK} one"  # "the large one"
-                or _NOT_A_COUNT.match(text, end)
-                or _LABEL.search(text, max(0, start - 9), start)
+                or not self._is_count(number)
             ):
                 continue
             value = number.value * 12 if _DOZEN.match(text, end) else number.value

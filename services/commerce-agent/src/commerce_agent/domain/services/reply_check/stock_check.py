@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.reply_check.figures import find_subjects
+from commerce_agent.domain.services.reply_check.measures import Count
 from commerce_agent.domain.services.reply_check.mentions import Mention, Products, full_name, keys
 from commerce_agent.domain.services.reply_check.parsing import (
     STOCK_BEFORE,
-    Count,
     ParsedText,
     Range,
     products_of,
@@ -63,8 +63,10 @@ def check_stock(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
         if _is_stock_count(reply, count):
             products = _counted(reply, count, since) or reply.about or evidence.index.products
             since = count.end
+            if count.is_measure and not any(product.unit.name for product in products):
+                continue  # a size
             stocks = [each.stock for each in products if each.stock is not None]
-            is_known = count.value in stocks or (bool(stocks) and count.value == sum(stocks))
+            is_known = bool(stocks) and count.value in (*stocks, round(sum(stocks), 3))
             # "tinggal 39 dan 40" names sizes
             is_known |= not _PIECES.match(reply.text, count.end + 1) and any(
                 str(count.value) in keys(full_name(each)) for each in products if count.value > 9

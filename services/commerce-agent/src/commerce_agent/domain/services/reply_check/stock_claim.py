@@ -165,13 +165,16 @@ def names_product(text: ParsedText, mention: Mention) -> bool:
 def describe_stock(products: Products) -> str:
     """Say what the stock of the first few products is."""
     known = sorted((product for product in products if product.in_stock is not None), key=full_name)
-    stock = "; ".join(
-        f"{full_name(product)} is made to order: it has no count and never sells out"
-        if product.is_made_to_order
-        else f"{full_name(product)} has {product.stock} in stock"
-        for product in known[:3]
-    )
+    stock = "; ".join(f"{full_name(product)} {_stock_of(product)}" for product in known[:3])
     return stock or "no tool gave this stock; look it up"
+
+
+def _stock_of(product: ProductFact) -> str:
+    if product.stock is not None:
+        return f"has {product.stock} {product.unit.name}".rstrip() + " in stock"
+    if product.is_made_to_order:
+        return "is made to order: it has no count and never sells out"
+    return "is available, and the shop does not count it"
 
 
 def _named_values(text: ParsedText, mentions: Sequence[Mention], variants: Products) -> _Selection:

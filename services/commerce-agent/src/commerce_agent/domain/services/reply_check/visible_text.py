@@ -24,6 +24,7 @@ def visible_text(text: str) -> str:
     shown = _NON_ASCII.sub(lambda match: _plain(match[0]), text)
     if shown.isascii():
         return shown
+    shown = re.sub(r"(?<=\d)(?=[¼-¾])", " ", shown)  # or "1½" would become "11/2"
     shown = unicodedata.normalize("NFKC", shown)
     return _NON_ASCII.sub(lambda match: _plain(match[0]), shown).translate(_PUNCTUATION_VARIANTS)
 

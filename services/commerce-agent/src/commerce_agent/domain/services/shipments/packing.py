@@ -10,6 +10,7 @@ from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.services.orders.progress import is_refunding, stage_of
 from commerce_agent.domain.value_objects.catalogue.options import options_text
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.stages import Stage
@@ -60,6 +61,9 @@ class Pick:
     name: str
     quantity: int
     lines: tuple[PickedLine, ...]
+    unit: Unit = NO_UNIT
+    item_count: int = 0
+    """The sum of its lines' `OrderLine.item_count`."""
 
     @property
     def units_by_options(self) -> Mapping[str, int]:
@@ -83,6 +87,8 @@ def pick_list(orders: Iterable[Order]) -> list[Pick]:
             sku=lines[-1][1].sku,
             name=lines[-1][1].name,
             quantity=sum(line.quantity for _, line in lines),
+            unit=lines[-1][1].unit,
+            item_count=sum(line.item_count for _, line in lines),
             lines=tuple(
                 PickedLine(
                     number, line.quantity, line.details, options_text(line.options), line.note

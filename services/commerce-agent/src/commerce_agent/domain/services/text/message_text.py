@@ -157,7 +157,8 @@ def _detail(content: Mapping[str, Any]) -> str:
         return f"{place} ({content['latitude']}, {content['longitude']})".strip()
     if cart := Cart.find(content):
         return ", ".join(
-            f"{each.quantity} × {_clean(each.name or each.sku)}" for each in cart.items
+            (f"{item.quantity} × " if item.quantity else "") + _clean(item.name or item.sku)
+            for item in cart.items
         )
     if isinstance(order := content.get("order"), dict):
         return _cart(order)

@@ -4,13 +4,15 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
 
+from commerce_agent.domain.value_objects.catalogue.units import PriceNotInSteps, Unit
 from commerce_agent.domain.value_objects.text import line
 from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import CurrencyMismatch, Money
 
-MAX_GROUPS = 10
+MAX_GROUPS = 30
 MAX_CHOICES = 30
+MAX_COUNT = limits.OPTION_COUNT
 MAX_SURCHARGE = 10**9
 
 
@@ -28,7 +30,7 @@ class OptionNameRepeated(Invalid):
 class OptionChoice:
     name: str
     surcharge: Money
-    """Added to the price of each unit."""
+    """Added to the price of each whole unit."""
     active: bool = True
 
 
@@ -40,7 +42,13 @@ class OptionGroup:
     choices: tuple[OptionChoice, ...]
     required: bool = False
     multiple: bool = False
-    """True if several choices can be combined, as with toppings."""
+    """True if several choices can be combined or repeated, as with toppings."""
+    exactly: int | None = None
+    """The number that the counts must add up to. It implies ``required`` and ``multiple``."""
+
+    @property
+    def min_count(self) -> int:
+        return self.exactly or int(self.required)
 
     @property
     def available(self) -> tuple[OptionChoice, ...]:
@@ -54,6 +62,27 @@ class ChosenOption:
     group: str
     choice: str
     surcharge: Money
+    """For all of ``count``, and for one step of the line's unit."""
+    count: int = 1
+
+    @property
+    def label(self) -> str:
+        return counted_name(self.choice, self.count)
+
+    def for_line(self, count: int, steps: int) -> "ChosenOption":
+        """Convert a listed choice for a line whose unit has ``steps`` steps."""
+        amount = self.surcharge.amount // steps * count
+        return replace(self, surcharge=Money(amount, self.surcharge.currency), count=count)
+
+    def as_listed(self, steps: int) -> "ChosenOption":
+        """Reverse `for_line`: return the choice once, with its surcharge for a whole unit."""
+        amount = self.surcharge.amount // self.count * steps
+        return replace(self, surcharge=Money(amount, self.surcharge.currency), count=1)
+
+
+def counted_name(name: str, count: int) -> str:
+    """Format a choice as ``Boba`` or ``Boba ×2``."""
+    return name if count == 1 else f"{name} ×{count}"
 
 
 def validate_option_groups(groups: Sequence[OptionGroup], currency: str) -> tuple[OptionGroup, ...]:
@@ -70,10 +99,36 @@ def validate_option_groups(groups: Sequence[OptionGroup], currency: str) -> tupl
     return cleaned
 
 
+def validate_exact_number(count: int) -> int:
+    """Check the number of choices that a group asks for. Raises `BadOptionGroup`."""
+    if not 2 <= count <= MAX_COUNT:
+        detail = Detail("an exact number of choices is 2 to %(limit)s", limit=MAX_COUNT)
+        raise BadOptionGroup(detail, field="exactly")
+    return count
+
+
+def require_whole_surcharges(groups: Iterable[OptionGroup], unit: Unit) -> None:
+    """Check that each surcharge is whole for one step of a unit. Raises `PriceNotInSteps`."""
+    if not unit.is_divisible:
+        return
+    for group in groups:
+        for choice in group.choices:
+            try:
+                unit.step_price(choice.surcharge)
+            except PriceNotInSteps as error:
+                detail = Detail(
+                    "The extra price of %(name)s is for 1 %(unit)s. %(cause)s",
+                    name=choice.name,
+                    unit=unit.name,
+                    cause=error.detail,
+                )
+                raise PriceNotInSteps(detail) from error
+
+
 def options_text(options: Iterable[ChosenOption]) -> str:
-    """Format chosen options as ``Sugar: Less; Topping: Boba, Jelly``."""
+    """Format chosen options as ``Sugar: Less; Topping: Boba ×2, Jelly``."""
     return "; ".join(
-        f"{group}: {', '.join(each.choice for each in chosen)}"
+        f"{group}: {', '.join(option.label for option in chosen)}"
         for group, chosen in groupby(options, key=lambda each: each.group)
     )
 
@@ -84,6 +139,9 @@ def _group(group: OptionGroup, currency: str) -> OptionGroup:
         raise BadOptionGroup(
             Detail("%(name)s must have 1 to %(limit)s choices", name=name, limit=MAX_CHOICES)
         )
+    if group.exactly is not None:
+        validate_exact_number(group.exactly)
+        group = replace(group, required=True, multiple=True)
     if group.required and not group.available:
         raise BadOptionGroup(
             Detail("%(name)s is required, so one of its choices must be available", name=name)

@@ -26,7 +26,7 @@ class PriceKind(StrEnum):
 @dataclass(frozen=True, slots=True, kw_only=True)
 class QuantityPrice:
     min_quantity: int
-    """Counted over all variants of the product in one order."""
+    """In steps, counted over the product's variants of the same unit in one order."""
     price: Money
 
 
@@ -87,7 +87,7 @@ class Offer:
 def offer(variant: Priced, customer: ListPrices | None = None, quantity: int = 1) -> Offer:
     """Choose the lowest of the regular, sale, price-list and quantity price.
 
-    ``quantity`` counts all variants of the product in one order.
+    ``quantity`` is counted as `QuantityPrice.min_quantity` is.
     """
     regular = variant.price
     sale = variant.sale

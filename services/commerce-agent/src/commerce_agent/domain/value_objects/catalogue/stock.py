@@ -1,12 +1,67 @@
-"""The kinds of stock movements, and what the history says about a change that no order made."""
+"""The quantity that can be sold, and the kinds and causes of stock movements."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
+from typing import TYPE_CHECKING
 from uuid import UUID
 
 from commerce_agent.domain.value_objects.ids import VariantId
 from shared.kernel.money import Money
+
+
+class StockMode(StrEnum):
+    """The way in which a shop keeps a variant's stock."""
+
+    COUNTED = "counted"
+    NOT_COUNTED = "not_counted"
+    MADE_TO_ORDER = "made_to_order"
+
+    @classmethod
+    def of(cls, *, track_stock: bool, not_counted: bool) -> "StockMode":
+        if track_stock:
+            return cls.COUNTED
+        return cls.NOT_COUNTED if not_counted else cls.MADE_TO_ORDER
+
+
+class Stocked:
+    """The rule for how many of a variant can be sold, shared by the entity and its read model.
+
+    The SQL function ``variant_sellable`` is its other form, and a test compares the two.
+    """
+
+    __slots__ = ()
+
+    if TYPE_CHECKING:
+
+        @property
+        def stock(self) -> int: ...
+        @property
+        def track_stock(self) -> bool: ...
+        @property
+        def not_counted(self) -> bool: ...
+        @property
+        def sold_out_today(self) -> bool: ...
+
+    @property
+    def stock_mode(self) -> StockMode:
+        return StockMode.of(track_stock=self.track_stock, not_counted=self.not_counted)
+
+    @property
+    def sellable(self) -> int | None:
+        """The steps that can be sold; ``None`` for no limit."""
+        if self.track_stock:
+            return self.stock
+        return 0 if self.sold_out_today else None
+
+    @property
+    def in_stock(self) -> bool:
+        return self.has(1)
+
+    def has(self, units: int) -> bool:
+        """Check whether that many steps can be sold."""
+        sellable = self.sellable
+        return sellable is None or sellable >= units
 
 
 class MovementKind(StrEnum):
@@ -15,6 +70,8 @@ class MovementKind(StrEnum):
     IMPORTED = "imported"
     RECEIVED = "received"
     SOLD_ELSEWHERE = "sold_elsewhere"
+    REPACKED = "repacked"
+    """Stock moved between a pack and its content, or to a variant's replacement in new steps."""
     RESERVED = "reserved"
     RELEASED = "released"
     CONSUMED = "consumed"

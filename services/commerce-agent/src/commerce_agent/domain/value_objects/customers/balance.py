@@ -18,6 +18,7 @@ class OwedOrder:
     due_at: datetime
     is_overdue: bool
     has_waiting_proof: bool
+    is_opening_balance: bool = False
 
     @property
     def deducted(self) -> Money:

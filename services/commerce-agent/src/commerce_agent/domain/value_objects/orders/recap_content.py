@@ -21,7 +21,7 @@ class RecapContent:
 
     lines: tuple[RecapLine, ...]
     delivery: str
-    """A digest of the place, the courier, the time, a parcel's names, and the replaced order."""
+    """A digest of the place, courier, time, parcel's names, replaced order and packs' counts."""
     details: str
     """A digest of the recipient, the sender and the note."""
     has_note: bool

@@ -3,11 +3,14 @@
 import hashlib
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from math import ceil
+from typing import Protocol
 
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.customers.contact import QuietHours, VipRule
 from shared.kernel.errors import Invalid
 
@@ -17,6 +20,20 @@ _PREFIX = re.compile(r"[A-Z0-9]{1,8}")
 class BadSellingRules(Invalid):
     code = "bad_selling_rules"
     message = "The selling rules are not valid."
+
+
+class _Variant(Protocol):
+    @property
+    def unit(self) -> Unit: ...
+    @property
+    def quantity_prices(self) -> Iterable[QuantityPrice]: ...
+
+
+class _Product(Protocol):
+    @property
+    def min_quantity(self) -> int: ...
+    @property
+    def variants(self) -> Iterable[_Variant]: ...
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,6 +54,8 @@ class SellingRules:
     vip: VipRule = field(default_factory=VipRule)
     low_stock_at: int | None = None
     """The low-stock limit of variants that have none of their own."""
+    counts_stock: bool | None = None
+    """The owner's answer to whether new products are counted; ``None`` until she is asked."""
 
     def __post_init__(self) -> None:
         if self.order_prefix and not _PREFIX.fullmatch(self.order_prefix):
@@ -51,6 +70,15 @@ class SellingRules:
             raise BadSellingRules(
                 "the reminder must be at most one day before the reservation ends"
             )
+
+    def max_units_of(self, product: _Product) -> int:
+        """Return `max_units` for a product, in whole units."""
+        prices = (
+            replace(price, min_quantity=ceil(variant.unit.to_units(price.min_quantity)))
+            for variant in product.variants
+            for price in variant.quantity_prices
+        )
+        return self.max_units(product.min_quantity, prices)
 
     def max_units(self, min_quantity: int, steps: Iterable[QuantityPrice]) -> int:
         """Return the most units of one variant that an order may have.

@@ -47,7 +47,7 @@ def covered_units(
     """Find the exchanged units on their own lines, or else on other lines of their products."""
     left = [each.line.quantity for each in kept]
     free = {each.id: each.quantity for each in lines}
-    for key in (attrgetter("id"), attrgetter("product_id")):
+    for key in (attrgetter("id"), attrgetter("product_id", "unit.steps")):
         for (index, each), line in product(enumerate(kept), lines):
             if key(each.line) == key(line) and (units := min(left[index], free[line.id])):
                 left[index] -= units

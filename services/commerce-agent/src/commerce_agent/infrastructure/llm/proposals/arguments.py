@@ -5,7 +5,7 @@ from typing import Annotated, Final, Literal
 from pydantic import Field
 
 from commerce_agent.domain.entities.order import MAX_LINES
-from commerce_agent.infrastructure.llm.tools.arguments import Handle, ToolArguments
+from commerce_agent.infrastructure.llm.tools.arguments import Handle, Quantity, ToolArguments
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import Amount, DealAmounts
 from shared.kernel import limits
 
@@ -18,10 +18,10 @@ _Time = Annotated[str | None, Field(description="YYYY-MM-DD HH:MM, or only the d
 class ItemArguments(ToolArguments):
     product: Handle | None = None
     name: Annotated[str, Field(max_length=limits.NAME, description="If it is no product")] = ""
-    quantity: Annotated[int, Field(ge=1, le=100_000)]
+    quantity: Quantity
     options: Annotated[list[str], Field(max_length=limits.AGENT_OPTIONS)] = []
     note: Annotated[str, Field(max_length=limits.LINE_NOTE)] = ""
-    price: Annotated[Amount, Field(description="Of one, with its options; 0 for a gift")] = None
+    price: Annotated[Amount, Field(description="Of 1 unit, with options; 0 for a gift")] = None
 
 
 class OrderArguments(DealAmounts):

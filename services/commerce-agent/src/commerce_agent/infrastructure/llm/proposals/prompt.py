@@ -14,7 +14,11 @@ from commerce_agent.application.ports.readings import ChatToRead
 from commerce_agent.application.ports.turns.shop_agent import JournalStep, Turn
 from commerce_agent.application.services.turns.journal_view import exchanges
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
+from commerce_agent.domain.entities.proposals.content import (
+    ProposedLine,
+    ProposedOrder,
+    ProposedPayment,
+)
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.untrusted import neutralize
@@ -144,10 +148,7 @@ def _proposal(chat: ChatToRead, proposal: Proposal) -> dict[str, Any]:
         entry["payment"] = _money(chat, content.amount) or "all that is due"
         entry["for"] = book_ids(chat).get(content.order_id)
     elif isinstance(content, ProposedOrder):
-        entry["order"] = [
-            ", ".join((f"{line.quantity} x {line.name}", *(each.choice for each in line.options)))
-            for line in content.lines
-        ]
+        entry["order"] = list(map(_proposed_line, content.lines))
         entry["delivery"] = content.delivery.address or content.delivery.method
         entry["shipping_fee"] = _money(chat, content.deal.shipping_fee)
         entry["total"] = _money(chat, content.stated_total)
@@ -158,10 +159,17 @@ def _proposal(chat: ChatToRead, proposal: Proposal) -> dict[str, Any]:
     return entry
 
 
+def _proposed_line(line: ProposedLine) -> str:
+    options = (option.choice for option in line.options for _ in range(option.count))
+    return ", ".join((f"{line.unit.format(line.quantity, 'en')} x {line.name}", *options))
+
+
 def _recorded(chat: ChatToRead, order: Order) -> dict[str, Any]:
     return {
         "state": f"recorded, {order.status}",
-        "order": [f"{line.quantity} x {line.label}" for line in order.lines],
+        "order": [
+            f"{line.unit.format(line.quantity, 'en')} x {line.label}" for line in order.lines
+        ],
         "placed": _time(chat, order.confirmed_at or order.created_at),
         "total": _money(chat, order.total),
         "paid": _money(chat, order.amount_paid),

@@ -8,9 +8,10 @@ from typing import Final
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.agent_tools.basket_lines import find_variant
+from commerce_agent.application.agent_tools.basket_lines import get_variant
 from commerce_agent.application.agent_tools.context import AgentContext, as_result
 from commerce_agent.application.agent_tools.deals.proposals import deal_terms, to_money
+from commerce_agent.application.agent_tools.products.quantities import full_name, to_steps
 from commerce_agent.application.ports.readings import ChatToRead, Reading
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.domain.entities.order import Order
@@ -20,11 +21,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedPayment,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
-from commerce_agent.domain.services.catalogue.option_choice import (
-    OptionRequest,
-    find_option,
-    requests_for,
-)
+from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, count_repeats
 from commerce_agent.domain.services.orders.changes import require_changeable
 from commerce_agent.domain.services.proposals.evidence import (
     Unfounded,
@@ -34,6 +31,7 @@ from commerce_agent.domain.services.proposals.evidence import (
     require_new,
 )
 from commerce_agent.domain.services.proposals.transcript import TranscriptLine
+from commerce_agent.domain.value_objects.catalogue.units import PriceNotInSteps
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
@@ -49,6 +47,14 @@ from commerce_agent.infrastructure.llm.tool_calls import error_data
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.money import Money
 
+_CUSTOM_FRACTION: Final = (
+    "An item by name has no fractions. Put the measure in its name, with quantity 1 and the price"
+    " of all of it."
+)
+_UNEVEN_PRICE: Final = (
+    "This price of {name} does not divide into its steps. Leave it out, and give goods_total if"
+    " staff named the sum."
+)
 _END_OF_DAY: Final = time(23, 59)
 _UNNAMED_ADDRESS: Final = {"id": "Alamat tidak disebut di chat", "en": "No address in the chat"}
 
@@ -148,23 +154,28 @@ class Resolver:
         if item.product is None:
             if not item.name.strip():
                 raise Unfounded("An item needs a product or a name.")
+            if item.quantity % 1:
+                raise Unfounded(_CUSTOM_FRACTION)
             note = ", ".join(filter(None, (*item.options, item.note)))
             return ProposedLine(
-                name=item.name, quantity=item.quantity, note=note, agreed_price=price
+                name=item.name, quantity=int(item.quantity), note=note, agreed_price=price
             )
 
-        product_id, variant_id = await find_variant(self.context, self.products, item.product)
-        product = await self.products.get(self.context.tenant_id, product_id)
-        variant = next((each.name for each in product.variants if each.id == variant_id), "")
-        options = [find_option(product.option_groups, OptionRequest(each)) for each in item.options]
+        product, variant = await get_variant(self.context, self.products, item.product)
+        name = full_name(product, variant)
+        try:
+            step_price = None if price is None else variant.unit.step_price(price)
+        except PriceNotInSteps as error:
+            raise UnwrittenAmount(_UNEVEN_PRICE.format(name=name)) from error
         return ProposedLine(
-            name=f"{product.name} {variant}".strip(),
-            quantity=item.quantity,
-            product_id=product_id,
-            variant_id=variant_id,
-            options=tuple(requests_for(options)),
+            name=name,
+            quantity=to_steps(item.quantity, variant.unit, name),
+            product_id=product.id,
+            variant_id=variant.id,
+            options=count_repeats(product.option_groups, map(OptionRequest, item.options)),
             note=item.note,
-            agreed_price=price,
+            agreed_price=step_price,
+            unit=variant.unit,
         )
 
     def _delivery(self, given: OrderArguments, quoted: Sequence[TranscriptLine]) -> Delivery:

@@ -2,9 +2,10 @@
 
 from typing import Annotated, ClassVar
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import AfterValidator, BaseModel, ConfigDict, Field
 
 from commerce_agent.application.ports.turns.tool_names import REPLY
+from commerce_agent.domain.value_objects.catalogue.units import Units
 from shared.kernel import limits
 
 
@@ -28,6 +29,14 @@ class WithReply(ToolArguments):
 
     reply: Annotated[str | None, Field(max_length=limits.AGENT_REPLY)] = None
 
+
+def _int_if_whole(quantity: float) -> Units:
+    return quantity if quantity % 1 else int(quantity)
+
+
+Quantity = Annotated[float, Field(gt=0, le=100_000), AfterValidator(_int_if_whole)]
+"""In whole units, such as 0.25 of a kilo. The executor checks it against the variant's step."""
+QuantityOrZero = Annotated[float, Field(ge=0, le=100_000), AfterValidator(_int_if_whole)]
 
 Handle = Annotated[str, Field(min_length=1, max_length=limits.AGENT_PRODUCT)]
 """A code that was shown (p1 is a product, p1a a variant of it), or a small catalogue's name."""

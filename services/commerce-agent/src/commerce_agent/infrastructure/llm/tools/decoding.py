@@ -13,7 +13,7 @@ import orjson
 
 from commerce_agent.application.ports.turns.tool_names import REPLY
 
-_NUMBER: Final = re.compile(r"-?[0-9]{1,18}(\.[0-9]{1,2})?")
+_NUMBER: Final = re.compile(r"-?[0-9]{1,18}(\.[0-9]{1,2})?|0\.[0-9]{3}")
 _BOOLEANS: Final = {"true": True, "false": False}
 _CONTAINERS: Final[Mapping[str, type]] = {"array": list, "object": dict}
 

@@ -7,7 +7,8 @@ from langchain_core.tools import BaseTool, tool
 from pydantic import Field
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
-from commerce_agent.infrastructure.llm.tools.arguments import Handle, Region, WithReply
+from commerce_agent.domain.value_objects.catalogue.units import Units
+from commerce_agent.infrastructure.llm.tools.arguments import Handle, Quantity, Region, WithReply
 from shared.kernel import limits
 
 
@@ -15,7 +16,7 @@ class QuoteShipping(WithReply):
     place: Annotated[str, Field(max_length=limits.ADDRESS)] = ""
     region: Region = None
     product: Handle | None = None
-    quantity: Annotated[int, Field(ge=1, le=100_000)] = 1
+    quantity: Quantity = 1
 
 
 def delivery_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
@@ -26,7 +27,7 @@ def delivery_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         context: AgentContext,
         place: str = "",
         product: str | None = None,
-        quantity: int = 1,
+        quantity: Units = 1,
         region: str | None = None,
     ) -> ToolOutcome | None:
         """The fee to a district and city, or without place to their pin. Needs no basket."""

@@ -10,11 +10,8 @@ from commerce_agent.application.agent_tools.basket_lines import WantedReturn
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.order_return import ReturnReason
-from commerce_agent.infrastructure.llm.tools.arguments import (
-    OrderNumber,
-    WithReply,
-)
-from commerce_agent.infrastructure.llm.tools.order_tools import OrderedItem, Quantity
+from commerce_agent.infrastructure.llm.tools.arguments import OrderNumber, Quantity, WithReply
+from commerce_agent.infrastructure.llm.tools.order_tools import OrderedItem
 from shared.kernel import limits
 
 

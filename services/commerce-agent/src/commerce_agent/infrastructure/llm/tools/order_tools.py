@@ -20,13 +20,14 @@ from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.infrastructure.llm.tools.arguments import (
     Handle,
     OrderNumber,
+    Quantity,
+    QuantityOrZero,
     Region,
     ToolArguments,
     WithReply,
 )
 from shared.kernel import limits
 
-Quantity = Annotated[int, Field(ge=1, le=100_000)]
 Option = Annotated[str, Field(max_length=limits.AGENT_OPTION)]
 Options = Annotated[list[Option], Field(max_length=limits.AGENT_OPTIONS)]
 LineNote = Annotated[str, Field(max_length=limits.LINE_NOTE)]
@@ -66,7 +67,7 @@ class OrderedItem(ToolArguments):
 
 
 class ChangedItem(OrderedItem):
-    quantity: Annotated[int | None, Field(ge=0, le=100_000)] = None
+    quantity: QuantityOrZero | None = None
     options: Options | None = None
     note: LineNote | None = None
 

@@ -147,7 +147,7 @@ def _bind_executor(tool: BaseTool, executors: Mapping[str, ToolExecutor]) -> Bas
 
 _VALIDATION_KEYWORDS = frozenset(
     {"title", "default", "pattern", "minimum", "maximum", "additionalProperties"}
-    | {"minLength", "maxLength", "minItems", "maxItems"}
+    | {"minLength", "maxLength", "minItems", "maxItems", "exclusiveMinimum"}
 )
 
 

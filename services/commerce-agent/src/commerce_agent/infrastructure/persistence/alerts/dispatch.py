@@ -2,13 +2,15 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import timedelta
 from typing import Any, Final
 from uuid import UUID
 
 from sqlalchemy import Row, select, text
 
 from commerce_agent.application.tasks import Alert, dispatch_alerts_task
+from commerce_agent.domain.entities.bank_feeds.feed import PROOF_ALERT_DELAY
 from commerce_agent.domain.entities.broadcast import PauseReason
 from commerce_agent.domain.entities.conversation import MODEL_OUTAGE, SHOP_PAUSE
 from commerce_agent.domain.events.broadcast_events import BroadcastMoved
@@ -36,6 +38,7 @@ from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.infrastructure.persistence.alerts.recipients import Recipient, recipients
 from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders
 from commerce_agent.infrastructure.persistence.alerts.work import dispatch_work_alerts
+from commerce_agent.infrastructure.persistence.bank_feeds.store import SqlBankFeedStore
 from commerce_agent.infrastructure.persistence.work.kinds import PROOFS
 from shared.alerts import MAX_ALERT_AGE
 from shared.channels.attention import Attention
@@ -140,6 +143,7 @@ async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
             low_stock_alerts[event.tx] += 1
             if low_stock_alerts[event.tx] > _MAX_LOW_STOCK_ALERTS:
                 continue
+        delay = await _delay(tx, event, subject)
         for member in _audience(kind, event, members):
             if kind in member.muted or (event.tx, subject, member.id) in alerted:
                 continue
@@ -155,11 +159,19 @@ async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
                     actor=event.body.get("actor", ""),
                     reason=_attention(event),
                 )
-                await tx.enqueue(alert.task(event.id))
+                await tx.enqueue(replace(alert.task(event.id), delay=delay))
     cursor = {"tx": events[-1].tx, "event": events[-1].id}
     await tx.connection.execute(_ADVANCE, {"tenant": tx.tenant_id, **cursor})
     if len(events) == _BATCH_SIZE:
         await tx.enqueue(dispatch_alerts_task())
+
+
+async def _delay(tx: Transaction, event: Row[Any], subject: UUID) -> timedelta:
+    """Return how long an alert waits. A proof needs none if the bank confirms it meanwhile."""
+    feeds = SqlBankFeedStore(tx.connection, tx.tenant_id)
+    if event.name == OrderProofReceived.name and await feeds.may_confirm_soon(subject):
+        return PROOF_ALERT_DELAY
+    return timedelta(0)
 
 
 def _subject(kind: AlertKind, event: Row[Any]) -> UUID | None:

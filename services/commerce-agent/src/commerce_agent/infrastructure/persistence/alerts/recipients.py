@@ -26,16 +26,17 @@ from shared.persistence.unit_of_work import Transaction
 
 _RECIPIENTS: Final = text(
     """
-    SELECT m.id, m.name, m.role, m.team, m.sees, m.preset, m.available, p.muted, t.name AS shop,
-           m.rights, t.agent_rights,
+    SELECT m.id, m.name, m.role, m.team, m.sees, m.preset, m.available, m.email, t.name AS shop,
+           m.rights, t.agent_rights, coalesce(p.muted, '{}') AS muted,
            CASE WHEN m.role <> 'agent' THEN p.phone END AS phone,
            coalesce(m.language, p.language, t.language) AS language,
            ARRAY(SELECT s.id FROM push_subscriptions s
                  WHERE s.tenant_id = m.tenant_id AND s.member_id = m.id) AS devices
-    FROM alert_preferences p
-    JOIN memberships m ON m.tenant_id = p.tenant_id AND m.id = p.member_id AND m.active
-    JOIN tenants t ON t.id = p.tenant_id AND t.status = 'active'
-    WHERE p.tenant_id = :tenant
+    FROM memberships m
+    JOIN tenants t ON t.id = m.tenant_id AND t.status = 'active'
+    LEFT JOIN alert_preferences p ON p.tenant_id = m.tenant_id AND p.member_id = m.id
+    WHERE m.tenant_id = :tenant AND m.active
+      AND (p.member_id IS NOT NULL OR (:with_all_admins AND m.role <> 'agent'))
     """
 )
 _SENDING_CHANNEL: Final = text(
@@ -60,7 +61,7 @@ _IS_ALERT_PHONE: Final = Prepared(f"SELECT {IS_ALERT_PHONE_SQL}")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Recipient:
-    """An active member who has set up alerts."""
+    """An active member who gets alerts."""
 
     id: UserId
     name: str
@@ -73,6 +74,7 @@ class Recipient:
     phone: str | None
     devices: Sequence[UUID]
     denied_rights: frozenset[Right] = frozenset()
+    email: str = ""
 
     @property
     def targets(self) -> Sequence[UUID | None]:
@@ -80,8 +82,10 @@ class Recipient:
         return [*self.devices, None] if self.phone else self.devices
 
 
-async def recipients(tx: Transaction) -> dict[UserId, Recipient]:
-    rows = await tx.connection.execute(_RECIPIENTS, {"tenant": tx.tenant_id})
+async def recipients(tx: Transaction, *, with_all_admins: bool = False) -> dict[UserId, Recipient]:
+    """Return the members who have set up alerts, and if asked the other owners and admins."""
+    values = {"tenant": tx.tenant_id, "with_all_admins": with_all_admins}
+    rows = await tx.connection.execute(_RECIPIENTS, values)
     return {
         row.id: from_row(
             Recipient,

@@ -58,7 +58,7 @@ class SqlAlertSettings:
 
     async def public_key(self, tenant_id: TenantId) -> str:
         async with Transaction(self.database, tenant_id) as tx:
-            key = await self._ensure_sender(tx)
+            key = await ensure_sender(tx, self.keys)
             await tx.commit()
         return key
 
@@ -178,7 +178,7 @@ class SqlAlertSettings:
     async def _save(
         self, tx: Transaction, member_id: UserId, language: Language | None, **values: Any
     ) -> None:
-        await self._ensure_sender(tx)
+        await ensure_sender(tx, self.keys)
         values["member_id"] = member_id
         if language is not None:
             values["language"] = language.value
@@ -188,22 +188,23 @@ class SqlAlertSettings:
             .on_conflict_do_update(index_elements=["tenant_id", "member_id"], set_=values)
         )
 
-    async def _ensure_sender(self, tx: Transaction) -> str:
-        """Return the public key. On first use, generate it and start following the events."""
-        stored = select(alert_senders.c.vapid_public_key).filter_by(tenant_id=tx.tenant_id)
-        if key := await tx.connection.scalar(stored):
-            return str(key)
-        private, public = new_vapid_key()
-        cipher = await cipher_of(tx.connection, tx.tenant_id, self.keys)
-        await tx.connection.execute(
-            insert(alert_senders)
-            .values(
-                tenant_id=tx.tenant_id,
-                vapid_public_key=public,
-                vapid_key_ciphertext=cipher.encrypt(private, **VAPID_KEY, row=tx.tenant_id),
-                seen_tx=text("pg_snapshot_xmin(pg_current_snapshot())"),
-                seen_id=UUID(int=0),
-            )
-            .on_conflict_do_nothing()
+
+async def ensure_sender(tx: Transaction, keys: KeyRing) -> str:
+    """Return the public key. On first use, generate it and start following the events."""
+    stored = select(alert_senders.c.vapid_public_key).filter_by(tenant_id=tx.tenant_id)
+    if key := await tx.connection.scalar(stored):
+        return str(key)
+    private, public = new_vapid_key()
+    cipher = await cipher_of(tx.connection, tx.tenant_id, keys)
+    await tx.connection.execute(
+        insert(alert_senders)
+        .values(
+            tenant_id=tx.tenant_id,
+            vapid_public_key=public,
+            vapid_key_ciphertext=cipher.encrypt(private, **VAPID_KEY, row=tx.tenant_id),
+            seen_tx=text("pg_snapshot_xmin(pg_current_snapshot())"),
+            seen_id=UUID(int=0),
         )
-        return str(await tx.connection.scalar(stored))
+        .on_conflict_do_nothing()
+    )
+    return str(await tx.connection.scalar(stored))

@@ -29,14 +29,14 @@ alert_senders = Table(
     Column("work_alerts", JSONB, nullable=False, server_default=text("'{}'")),
     timestamp_column("work_since", now=True),
     Column("work_check_at", DateTime(timezone=True), server_default=NOW),
+    Column("outages", JSONB, nullable=False, server_default=text("'{}'")),
     PrimaryKeyConstraint("tenant_id"),
     belongs_to("tenants"),
 )
 """One row per shop that uses alerts.
 
-``seen_tx`` and ``seen_id`` are the cursor of the last dispatched event. ``health_alerts`` holds
-the Unix time before which each is not sent again. Only 0.3.0 uses ``down_channels`` and
-``backup_alert_at``.
+``seen_tx`` and ``seen_id`` are the cursor of the last dispatched event. ``health_alerts`` and
+``outages`` hold its `HealthLog`. Only 0.3.0 uses ``down_channels`` and ``backup_alert_at``.
 
 ``work_alerts`` holds the last alert of each item of open work, and ``work_check_at`` the time at
 which the next becomes overdue. What opened or was due before ``work_since`` causes no alert.

@@ -25,29 +25,39 @@ from sqlalchemy import (
     or_,
     select,
     text,
-    true,
 )
 
-from commerce_agent.application.ports.bank_lines import OrderSuggestion
 from commerce_agent.domain.entities.bank_line import BankLine, LinkKind
-from commerce_agent.domain.services.bank_lines.matching import Claimant, RecordedEntry
-from commerce_agent.domain.services.payments.rules import max_unique_amount
+from commerce_agent.domain.entities.money_account import AccountKind
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.bank_lines.candidates import (
+    PAID_BEFORE_ORDERING,
+    OpenOrder,
+)
+from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
+from commerce_agent.domain.services.bank_lines.paying import Claimant
+from commerce_agent.domain.services.payments.near_amounts import NearRange, max_distance
 from commerce_agent.domain.services.payments.unique_codes import MAY_STILL_BE_PAID
+from commerce_agent.domain.value_objects.ids import WALK_IN, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentStatus
-from commerce_agent.infrastructure.persistence.bank_lines.repository import is_among
+from commerce_agent.infrastructure.persistence.bank_lines.repository import (
+    is_among,
+    lines_of,
+    with_links,
+)
 from commerce_agent.infrastructure.persistence.bank_lines.tables import bank_lines
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.orders.repository import read_orders
 from commerce_agent.infrastructure.persistence.orders.tables import IS_UNPAID, orders
+from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import IS_NOT_SIMULATED, payments
 from commerce_agent.infrastructure.persistence.tables import customers
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
 from shared.persistence.mapping import from_row
 
-_PAID_BEFORE_ORDERING: Final = timedelta(days=3)
 COUNTERPART_WITHIN: Final = timedelta(days=1)
-_MAX_SUGGESTIONS: Final = 5
 _IS_UNPAID: Final[ColumnElement[bool]] = Grouping(text(IS_UNPAID))
 _NEEDS_PROOF: Final = orders.c.payment_method.in_([m for m in PaymentMethod if m.needs_proof])
 
@@ -55,9 +65,23 @@ _RECEIPTS: Final = """
     SELECT array_agg(p.id ORDER BY p.id) AS ids, text 'receipt' AS kind,
            CAST(sum(p.captured) AS bigint) AS amount, min(coalesce(p.paid_at, p.created_at)) AS at,
            min(p.created_at) AS recorded_at, string_agg(o.number, ', ' ORDER BY o.number) AS label,
-           bool_or(money_account_key(p.method, p.paid_into, NULL) IS NOT NULL) AS has_account
+           bool_or(money_account_key(p.method, p.paid_into, NULL) IS NOT NULL) AS has_account,
+           min(o.confirmed_at) AS placed_at,
+           CAST(string_to_array(string_agg(concat_ws(
+               ',', p.order_id, (SELECT string_agg(id, ',') FROM jsonb_object_keys(p.moved) id)
+           ), ','), ',') AS uuid[]) AS order_ids,
+           CASE WHEN count(DISTINCT o.payer_id) = 1 THEN (array_agg(o.payer_id))[1] END AS payer_id,
+           CASE WHEN count(*) = 1 THEN coalesce(min(o.payer), '') ELSE '' END AS payer,
+           CASE WHEN bool_and(o.is_remitted) THEN text 'courier' END AS source
     FROM payments p, LATERAL (
-        SELECT number, is_test FROM orders WHERE tenant_id = :tenant AND id = p.order_id OFFSET 0
+        SELECT number, is_test, confirmed_at, is_remitted,
+               -- A parcel has no courier's account before its delivery. Such parcels share an id.
+               CASE WHEN is_remitted THEN coalesce(courier_account_id, tenant_id)
+                    ELSE nullif(customer_id, '{walk_in}') END AS payer_id,
+               (SELECT name FROM customers
+                WHERE tenant_id = :tenant AND id = customer_id AND NOT is_remitted) AS payer
+        FROM orders, coalesce(p.remitted <> '{{}}', p.is_remittance) is_remitted
+        WHERE tenant_id = :tenant AND id = p.order_id OFFSET 0
     ) o, LATERAL (
         SELECT transaction_at FROM ledger_entries
         WHERE tenant_id = :tenant AND payment_id = p.id ORDER BY created_at, id LIMIT 1
@@ -68,25 +92,27 @@ _RECEIPTS: Final = """
       AND coalesce(money_account_key(p.method, p.paid_into, NULL), {key}) = {key}
       AND NOT EXISTS (SELECT FROM bank_line_links WHERE tenant_id = :tenant AND entry_id = p.id
                       OFFSET 0)
-    GROUP BY p.created_at, first.transaction_at, p.paid_into
+    GROUP BY p.created_at, first.transaction_at, p.paid_into, p.corrects
 """
 """One transfer for several customers has a receipt for each, which are booked together."""
 _KEY: Final = "(SELECT key FROM money_accounts WHERE tenant_id = :tenant AND id = :account)"
+_NO_PAYER: Final = "NULL, NULL, NULL, '', NULL"
 _IN_SPAN: Final = "at BETWEEN :start AND :end"
 
 _RECEIPTS_OF_AMOUNT: Final = text(
     f"""
-    SELECT * FROM ({_RECEIPTS.format(which="p.captured = :amount", key=_KEY)}) e WHERE {_IN_SPAN}
+    SELECT * FROM ({_RECEIPTS.format(which="p.captured = :amount", key=_KEY, walk_in=WALK_IN)}) e
+    WHERE {_IN_SPAN}
     """  # noqa: S608 - constants
 )
 # Money moves before it is recorded, so the indexed time of recording bounds each search.
 _ENTRIES: Final = text(
     f"""
     SELECT * FROM (
-        {_RECEIPTS.format(which="p.created_at >= :start", key=_KEY)}
+        {_RECEIPTS.format(which="p.created_at >= :start", key=_KEY, walk_in=WALK_IN)}
         UNION ALL
         SELECT ARRAY[r.id], 'refund', -CAST(sum(r.amount) AS bigint), min(r.at), min(r.at),
-               min(o.number), bool_or(paid.key IS NOT NULL)
+               min(o.number), bool_or(paid.key IS NOT NULL), {_NO_PAYER}
         FROM payments p, jsonb_to_recordset(p.payouts) AS r (
             id uuid, amount bigint, at timestamptz, method text, paid_from text,
             reversed_at timestamptz
@@ -104,7 +130,7 @@ _ENTRIES: Final = text(
         UNION ALL
         SELECT ARRAY[e.id], 'expense', -e.amount, coalesce(e.paid_at, e.created_at), e.created_at,
                e.note, e.money_account_id IS NOT NULL
-                       OR money_account_key(e.method, e.account, NULL) IS NOT NULL
+                       OR money_account_key(e.method, e.account, NULL) IS NOT NULL, {_NO_PAYER}
         FROM expenses e
         WHERE e.tenant_id = :tenant AND e.created_at >= :start AND e.source = 'manual'
           AND coalesce(e.money_account_id = :account,
@@ -112,8 +138,11 @@ _ENTRIES: Final = text(
           AND NOT EXISTS (SELECT FROM expenses
                           WHERE tenant_id = :tenant AND source_id = e.source_id AND amount < 0)
         UNION ALL
-        SELECT ARRAY[e.id], 'account_entry', e.amount, e.paid_at, e.created_at, e.note, true
+        SELECT ARRAY[e.id], 'account_entry', e.amount, e.paid_at, e.created_at, e.note, true,
+               NULL, NULL, other.id, '', other.kind
         FROM account_entries e
+        LEFT JOIN money_accounts other ON other.tenant_id = :tenant
+            AND other.id = e.other_account_id AND other.kind IN ('courier', 'qris') AND e.amount > 0
         WHERE e.tenant_id = :tenant AND e.account_id = :account AND e.paid_at >= :start
           AND e.reverses IS NULL
           AND NOT EXISTS (SELECT FROM account_entries WHERE tenant_id = :tenant AND reverses = e.id)
@@ -139,28 +168,35 @@ def select_unlinked_entries(
         recorded_at=moment,
         label=Text,
         has_account=Boolean,
+        placed_at=moment,
+        order_ids=ARRAY(Uuid),
+        payer_id=Uuid,
+        payer=Text,
+        source=Text,
     )
     return entries.subquery()
 
 
 def is_suggested_order() -> ColumnElement[bool]:
-    """Match the orders to suggest for a row of `bank_lines`.
+    """Match the orders that make a row of `bank_lines` work on Home.
 
-    A customer may pay late, before she orders, by another method, or without the unique code.
+    Home cannot afford the search for candidates, so this only looks for a close amount.
     """
     line = bank_lines.c
-    max_code = case((line.currency == "IDR", max_unique_amount("IDR")), else_=max_unique_amount(""))
+    distance = case((line.currency == "IDR", max_distance("IDR")), else_=max_distance(""))
     dues = (orders.c.due_now, orders.c.outstanding)
-    is_near = or_(*(due.between(line.whole_amount, line.whole_amount + max_code) for due in dues))
+    amount = line.whole_amount
+    is_near = or_(*(due.between(amount - distance, amount + distance) for due in dues))
     return and_(
         orders.c.tenant_id == line.tenant_id,
         _IS_UNPAID,
         is_near,
         or_(_NEEDS_PROOF, *(due == line.whole_amount for due in dues)),
+        or_(~orders.c.awaits_cash, orders.c.is_on_credit),
         ~orders.c.is_test,
         ~orders.c.awaits_remittance,
         orders.c.called_off.is_(None),
-        orders.c.confirmed_at <= line.paid_at + _PAID_BEFORE_ORDERING,
+        orders.c.confirmed_at <= line.paid_at + PAID_BEFORE_ORDERING,
         or_(
             orders.c.status == OrderStatus.CONFIRMED,
             and_(
@@ -169,6 +205,18 @@ def is_suggested_order() -> ColumnElement[bool]:
             ),
         ),
     )
+
+
+def is_customers_sum(tenant_id: ColumnElement[Any]) -> ColumnElement[bool]:
+    """Match a row of `bank_lines` that equals all that a customer has to transfer now."""
+    sums = (
+        select(func.sum(orders.c.due_now).cast(BigInteger))
+        .where(orders.c.tenant_id == tenant_id, orders.c.status == OrderStatus.CONFIRMED)
+        .where(_NEEDS_PROOF, ~orders.c.is_test, orders.c.proof_at.is_(None))
+        .group_by(orders.c.customer_id)
+        .having(func.count() > 1)
+    )
+    return bank_lines.c.whole_amount.in_(sums.correlate_except(orders))
 
 
 class SqlBankMatchStore(TenantStore):
@@ -235,37 +283,92 @@ class SqlBankMatchStore(TenantStore):
         )
         return bool(await self._connection.scalar(select(counterpart)))
 
-    async def suggested_orders(
-        self, line_ids: Collection[UUID]
-    ) -> Mapping[UUID, Sequence[OrderSuggestion]]:
-        amount = bank_lines.c.whole_amount
-        due = case((orders.c.due_now >= amount, orders.c.due_now), else_=orders.c.outstanding)
-        customer = select(func.coalesce(customers.c.name, customers.c.phone)).where(
-            customers.c.tenant_id == orders.c.tenant_id, customers.c.id == orders.c.customer_id
+    async def open_orders(self, *, start: datetime, end: datetime) -> list[OpenOrder]:
+        name = select(customers.c.name).where(
+            customers.c.tenant_id == self._tenant_id, customers.c.id == orders.c.customer_id
         )
-        fitting = (
-            select(
-                *orders.c["number", "status", "currency"],
-                orders.c.id.label("order_id"),
-                customer.scalar_subquery().label("customer"),
-                due.label("due"),
-                (due == amount).label("is_exact"),
-            )
-            .where(is_suggested_order())
-            .order_by(due != amount, orders.c.proof_at.is_(None), orders.c.confirmed_at.desc())
-            .limit(_MAX_SUGGESTIONS)
-            .correlate(bank_lines)
-            .lateral()
+        change = orders.alias("change").c
+        is_replaced = exists().where(
+            change.tenant_id == self._tenant_id,
+            change.customer_id == orders.c.customer_id,
+            change.replaces == orders.c.id,
+            change.number.is_not(None),
         )
-        query = (
-            select(bank_lines.c.id.label("line_id"), fitting)
-            .join_from(bank_lines, fitting, true())
-            .where(bank_lines.c.tenant_id == self._tenant_id, is_among(bank_lines.c.id, line_ids))
+        # A cancelled order is offered only alone.
+        payer_id = case((orders.c.status != OrderStatus.CANCELLED, orders.c.customer_id))
+        unpaid = select(
+            *orders.c["id", "due_now", "outstanding", "collect_later"],
+            _NEEDS_PROOF.is_(True).label("needs_proof"),
+            func.nullif(payer_id, WALK_IN).label("payer_id"),
+            func.coalesce(name.scalar_subquery(), "").label("payer"),
+            orders.c.confirmed_at.label("placed_at"),
+        ).where(
+            orders.c.tenant_id == self._tenant_id,
+            _IS_UNPAID,
+            ~orders.c.is_test,
+            ~orders.c.awaits_remittance,
+            orders.c.confirmed_at <= end,
         )
-        found = defaultdict(list)
-        for row in (await self._connection.execute(query)).mappings():
-            found[row["line_id"]].append(_to_suggestion(row))
-        return dict(found)
+        ended = unpaid.where(
+            orders.c.status.in_([OrderStatus.EXPIRED, OrderStatus.CANCELLED]),
+            orders.c.confirmed_at >= start,
+            ~is_replaced,
+        )
+        query = unpaid.where(orders.c.status == OrderStatus.CONFIRMED).union_all(ended)
+        rows = await self._connection.execute(query)
+        return [from_row(OpenOrder, row) for row in rows.mappings()]
+
+    async def orders_paid_with(
+        self, amounts: Collection[int], *, start: datetime
+    ) -> set[tuple[int, OrderId]]:
+        if not amounts:
+            return set()
+        query = select(payments.c.captured, payments.c.order_id).where(
+            payments.c.tenant_id == self._tenant_id,
+            is_among(payments.c.captured, amounts),
+            payments.c.account_id.is_(None),
+            payments.c.created_at >= start,
+            payments.c.status != PaymentStatus.REVERSED,
+        )
+        return {(row.captured, row.order_id) for row in await self._connection.execute(query)}
+
+    async def unexplained_amounts(self, *, start: datetime, end: datetime) -> set[int]:
+        line = bank_lines.c
+        query = select(line.whole_amount).where(
+            line.tenant_id == self._tenant_id,
+            line.paid_at.between(start, end),
+            line.whole_amount > 0,
+            ~line.is_explained,
+            line.private_at.is_(None),
+        )
+        return set(await self._connection.scalars(query))
+
+    async def unexplained_credits(self, near: NearRange, *, start: datetime) -> list[BankLine]:
+        line = bank_lines.c
+        query = lines_of(self._tenant_id).where(
+            line.whole_amount.between(near.low, near.high),
+            line.paid_at >= start,
+            ~line.is_explained,
+        )
+        rows = await self._connection.execute(query.order_by(line.paid_at.desc()))
+        return await with_links(self._connection, self._tenant_id, rows.mappings().all())
+
+    async def read_orders(self, ids: Collection[OrderId]) -> list[Order]:
+        if not ids:
+            return []
+        query = select(orders).where(
+            orders.c.tenant_id == self._tenant_id, is_among(orders.c.id, ids)
+        )
+        return await read_orders(self._connection, self._tenant_id, query)
+
+    async def read_receipts(self, ids: Collection[UUID]) -> list[Payment]:
+        if not ids:
+            return []
+        query = select(payments).where(
+            payments.c.tenant_id == self._tenant_id, is_among(payments.c.id, ids)
+        )
+        rows = await self._connection.execute(query)
+        return [*map(to_payment, rows.mappings())]
 
     async def _entries(self, query: Any, **values: object) -> list[RecordedEntry]:
         rows = await self._connection.execute(query, {"tenant": self._tenant_id} | values)
@@ -273,9 +376,12 @@ class SqlBankMatchStore(TenantStore):
 
 
 def to_entry(row: RowMapping) -> RecordedEntry:
-    return from_row(RecordedEntry, row, ids=tuple(row["ids"]), kind=LinkKind(row["kind"]))
-
-
-def _to_suggestion(row: RowMapping) -> OrderSuggestion:
-    due = Money(row["due"], row["currency"])
-    return from_row(OrderSuggestion, row, status=OrderStatus(row["status"]), due=due)
+    source = row["source"] and AccountKind(row["source"])
+    return from_row(
+        RecordedEntry,
+        row,
+        ids=tuple(row["ids"]),
+        kind=LinkKind(row["kind"]),
+        source=source,
+        order_ids=tuple(row["order_ids"] or ()),
+    )

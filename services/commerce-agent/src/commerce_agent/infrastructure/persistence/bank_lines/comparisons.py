@@ -10,12 +10,14 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import (
+    ColumnCollection,
     ColumnElement,
     Select,
     Subquery,
     and_,
     func,
     literal,
+    null,
     or_,
     select,
     true,
@@ -34,7 +36,7 @@ from commerce_agent.application.queries.bank_comparisons import (
     Subtotal,
 )
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.bank_line import BankLine
+from commerce_agent.domain.entities.bank_line import BankLine, LinkKind
 from commerce_agent.domain.entities.money_account import (
     AccountKind,
     MoneyAccount,
@@ -59,12 +61,14 @@ from commerce_agent.infrastructure.persistence.bank_lines.repository import (
     with_links,
 )
 from commerce_agent.infrastructure.persistence.bank_lines.tables import (
+    IS_PRIVATE,
     bank_line_links,
     bank_lines,
     bank_readings,
 )
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.courier_payouts.parcels import IS_ON_THE_ROAD
 from commerce_agent.infrastructure.persistence.money_accounts.repository import (
     SqlMoneyAccountRepository,
 )
@@ -117,10 +121,13 @@ class _Statement:
     @property
     def is_not_confirmed(self) -> ColumnElement[bool]:
         """Match the booked, hand-entered lines that the bank should have shown by now."""
-        return _IS_BY_HAND & _LINE.is_explained & (_LINE.paid_at <= self.days.until)
+        return _IS_BY_HAND & _LINE.is_explained & (_LINE.paid_at <= self.days.checked_until)
 
     def unlinked_entries(self) -> Subquery:
-        """Select the entries since the start that are in our balance and in no line of the bank."""
+        """Select the entries since the start that are in no line of the bank.
+
+        Only those with ``has_account`` are in our balance.
+        """
         start = self.days.start
         recorded = select_unlinked_entries(
             self.tenant_id, self.account.id, start=start, end=start + _FAR_FUTURE
@@ -135,11 +142,11 @@ class _Statement:
         )
         typed = self.select_lines(
             *(array([link.c.entry_id]), link.c.kind, _LINE.whole_amount),
-            *(_LINE.paid_at, _LINE.created_at, _LINE.text),
+            *(_LINE.paid_at, _LINE.created_at, _LINE.text, true()),
+            *(null(), null(), null(), literal(""), null()),  # no order and no payer
         )
-        columns = recorded.c["ids", "kind", "amount", "at", "recorded_at", "label"]
         return union_all(
-            select(*columns).where(recorded.c.has_account),
+            select(recorded),
             typed.join_from(bank_lines, link, true()).where(self.is_not_confirmed),
         ).subquery()
 
@@ -152,8 +159,11 @@ class _Statement:
             our_balance=Decimal(held.balance.amount),
             days=self.days,
             unexplained_lines=Subtotal(lines.unexplained_count, lines.unexplained),
+            private_lines=Subtotal(lines.private_count, lines.private),
             later_lines=Subtotal(lines.later_count, lines.later),
             missing_entries=Subtotal(entries.missing_count, entries.missing),
+            missing_receipts=Subtotal(entries.missing_receipts_count, entries.missing_receipts),
+            later_receipts=Subtotal(entries.later_receipts_count, entries.later_receipts),
         )
         bank_balance = self.last_balance.amount
         if bank_balance is None:
@@ -184,10 +194,9 @@ class _Statement:
         is_open = ~_LINE.is_explained
         is_booked_later = and_(_LINE.is_explained, ~is_counted, ~self.is_not_confirmed)
         query = self.select_lines(
-            func.count().filter(is_counted, is_open).label("unexplained_count"),
-            _sum(_LINE.amount, is_counted & is_open).label("unexplained"),
-            func.count().filter(~is_counted, is_open).label("later_count"),
-            _sum(_LINE.amount, ~is_counted & is_open).label("later"),
+            *_subtotal("unexplained", _LINE.amount, is_counted & is_open),
+            *_subtotal("private", _LINE.amount, is_counted & IS_PRIVATE),
+            *_subtotal("later", _LINE.amount, ~is_counted & is_open & ~IS_PRIVATE),
             _sum(_LINE.amount - _LINE.whole_amount, is_counted & ~is_open).label("sen"),
             _sum(_LINE.whole_amount, is_booked_later).label("booked_later"),
         )
@@ -196,10 +205,13 @@ class _Statement:
     async def _sum_entries(self) -> Any:
         entry = self.unlinked_entries().c
         is_missing = entry.at <= self.days.until
+        is_checked = entry.at <= self.days.checked_until
+        is_receipt = _is_receipt(entry)
         query = select(
-            func.count().filter(is_missing).label("missing_count"),
-            _sum(entry.amount, is_missing).label("missing"),
-            _sum(entry.amount, ~is_missing).label("later"),
+            *_subtotal("missing", entry.amount, is_missing & entry.has_account),
+            _sum(entry.amount, ~is_missing & entry.has_account).label("later"),
+            *_subtotal("missing_receipts", entry.amount, is_checked & is_receipt),
+            *_subtotal("later_receipts", entry.amount, ~is_checked & is_receipt),
         )
         return (await self.connection.execute(query)).one()
 
@@ -254,10 +266,8 @@ async def _read_statement(
     zone = ZoneInfo(span.zone)
 
     last_day: date | None = span.last_day if last_balance.amount is None else last_balance.day
-    until = reading.read_at
-    if last_day is not None:
-        until = min(until, datetime.combine(last_day, time.max, zone))
-    until = max(until, reading.complete_until or until)
+    until = _covered_until(reading, last_day, zone)
+    checked_until = max(until, _covered_until(reading, span.last_day, zone))
 
     first_day = span.first_day or span.first_at.astimezone(zone).date()
     # What happened before the opening day is in the opening balance, and needs no entry.
@@ -269,8 +279,17 @@ async def _read_statement(
         tenant_id=tenant_id,
         account=account,
         last_balance=last_balance,
-        days=ComparedDays(first_day=first_day, start=start, until=until),
+        days=ComparedDays(
+            first_day=first_day, start=start, until=until, checked_until=checked_until
+        ),
     )
+
+
+def _covered_until(reading: Any, last_day: date | None, zone: ZoneInfo) -> datetime:
+    until: datetime = reading.read_at
+    if last_day is not None:
+        until = min(until, datetime.combine(last_day, time.max, zone))
+    return max(until, reading.complete_until or until)
 
 
 class SqlBankComparisonQueries(SqlQueries):
@@ -294,6 +313,23 @@ class SqlBankComparisonQueries(SqlQueries):
     async def missing_entries(
         self, tenant_id: TenantId, account_id: MoneyAccountId, *, limit: int, cursor: str | None
     ) -> Page[RecordedEntry]:
+        return await self._missing(tenant_id, account_id, limit, cursor, only_receipts=False)
+
+    async def missing_receipts(
+        self, tenant_id: TenantId, account_id: MoneyAccountId, *, limit: int
+    ) -> Sequence[RecordedEntry]:
+        page = await self._missing(tenant_id, account_id, limit, None, only_receipts=True)
+        return page.data
+
+    async def _missing(
+        self,
+        tenant_id: TenantId,
+        account_id: MoneyAccountId,
+        limit: int,
+        cursor: str | None,
+        *,
+        only_receipts: bool,
+    ) -> Page[RecordedEntry]:
         async with Transaction(self._database, tenant_id, tuning=FORCE_REPLAN) as tx:
             account = await SqlMoneyAccountRepository(tx.connection, tenant_id).get(account_id)
             statement = await _read_statement(tx.connection, tenant_id, account)
@@ -301,7 +337,11 @@ class SqlBankComparisonQueries(SqlQueries):
                 return Page(data=(), next_cursor=None)
             unlinked = statement.unlinked_entries()
             entries = select(unlinked, unlinked.c.ids[1].label("id")).subquery()
-            query = select(entries).where(entries.c.at <= statement.days.until)
+            if only_receipts:
+                is_missing = _is_receipt(entries.c) & (entries.c.at <= statement.days.checked_until)
+            else:
+                is_missing = entries.c.has_account & (entries.c.at <= statement.days.until)
+            query = select(entries).where(is_missing)
             key = {"at": entries.c.at.desc(), "id": entries.c.id.desc()}
             page = await select_page(tx.connection, query, limit, cursor, **key)
         return Page(data=tuple(map(to_entry, page.data)), next_cursor=page.next_cursor)
@@ -337,6 +377,7 @@ class SqlBankComparisonQueries(SqlQueries):
                 other.whole_amount == -_LINE.whole_amount,
                 other.account_id != _LINE.account_id,
                 ~other.is_explained,
+                other.private_at.is_(None),
                 other.paid_at.between(
                     _LINE.paid_at - COUNTERPART_WITHIN, _LINE.paid_at + COUNTERPART_WITHIN
                 ),
@@ -345,6 +386,10 @@ class SqlBankComparisonQueries(SqlQueries):
         )
         rows = await self._execute(tenant_id, query)
         return {line_id: accounts[0] for line_id, accounts in rows if len(accounts) == 1}
+
+    async def has_parcels_on_the_road(self, tenant_id: TenantId) -> bool:
+        query = select(orders.c.id).where(orders.c.tenant_id == tenant_id, IS_ON_THE_ROAD)
+        return any(await self._execute(tenant_id, query.limit(1)))
 
     async def paid_orders(
         self, tenant_id: TenantId, line_ids: Collection[UUID]
@@ -369,7 +414,10 @@ async def _compare(
     if statement := await _read_statement(connection, tenant_id, held.account):
         return await statement.compare(held)
     by_hand = select(func.count(), _sum(_LINE.amount, true())).where(
-        _LINE.tenant_id == tenant_id, _LINE.account_id == held.account.id, ~_LINE.is_explained
+        _LINE.tenant_id == tenant_id,
+        _LINE.account_id == held.account.id,
+        ~_LINE.is_explained,
+        ~IS_PRIVATE,
     )
     return BankComparison(
         account=held.account,
@@ -377,6 +425,17 @@ async def _compare(
         our_balance=Decimal(held.balance.amount),
         later_lines=Subtotal(*(await connection.execute(by_hand)).one()),
     )
+
+
+def _is_receipt(entry: ColumnCollection[str, Any]) -> ColumnElement[bool]:
+    """Match money for orders. A courier's payout brings it as a move between accounts."""
+    return or_(entry.kind == LinkKind.RECEIPT.value, entry.source == AccountKind.COURIER.value)
+
+
+def _subtotal(
+    name: str, amount: ColumnElement[Any], where: ColumnElement[bool]
+) -> list[ColumnElement[Any]]:
+    return [func.count().filter(where).label(f"{name}_count"), _sum(amount, where).label(name)]
 
 
 def _sum(value: ColumnElement[Any], where: ColumnElement[bool]) -> ColumnElement[Decimal]:

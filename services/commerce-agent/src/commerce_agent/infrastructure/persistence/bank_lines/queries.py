@@ -6,7 +6,7 @@ from commerce_agent.application.queries.bank_line_queries import BankLineFilter
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.infrastructure.persistence.bank_lines.repository import lines_of, with_links
-from commerce_agent.infrastructure.persistence.bank_lines.tables import bank_lines
+from commerce_agent.infrastructure.persistence.bank_lines.tables import IS_PRIVATE, bank_lines
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from shared.kernel.ids import TenantId
@@ -23,12 +23,15 @@ class SqlBankLineQueries(SqlQueries):
         equal = {
             "account_id": which.account_id,
             "is_explained": which.is_explained,
+            "origin": which.origin,
             "whole_amount": which.amount,
             "api_id": which.api_id,
         }
         query = lines_of(tenant_id).filter_by(
             **{name: value for name, value in equal.items() if value is not None}
         )
+        if which.is_private is not None:
+            query = query.where(IS_PRIVATE if which.is_private else ~IS_PRIVATE)
         if which.is_credit is not None:
             query = query.where(columns.amount > 0 if which.is_credit else columns.amount < 0)
         if which.first_day is not None:

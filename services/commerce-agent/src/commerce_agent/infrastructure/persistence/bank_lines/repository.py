@@ -1,6 +1,6 @@
 """SQL storage for bank lines and their links."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
 from uuid import UUID
@@ -52,6 +52,12 @@ class SqlBankLineStore(TenantStore):
             raise BankLineNotFound
         return found[0]
 
+    async def get_many(self, line_ids: Collection[UUID]) -> list[BankLine]:
+        found = await self._lock(is_among(bank_lines.c.id, line_ids))
+        if len(found) < len(set(line_ids)):
+            raise BankLineNotFound
+        return found
+
     def add(self, line: BankLine) -> None:
         self._identity_map.add(line)
 
@@ -96,7 +102,7 @@ class SqlBankLineStore(TenantStore):
         if account_id is not None:
             where.append(bank_lines.c.account_id == account_id)
         lines = await self._lock(*where, _is_within(first_day, last_day))
-        return [line for line in lines if not line.is_explained]
+        return [line for line in lines if not (line.is_explained or line.is_private)]
 
     async def find_by_entry(self, entry_id: UUID) -> BankLine | None:
         link = select(bank_line_links.c.line_id).filter_by(
@@ -173,6 +179,7 @@ async def with_links(
             row,
             origin=row["origin"] and LineOrigin(row["origin"]),
             sources=tuple(map(LineSource, row["sources"])),
+            rejected_ids=frozenset(row["rejected_ids"]),
             links=tuple(links.get(row["id"], ())),
         )
         for row in rows
@@ -196,6 +203,7 @@ def _to_row(line: BankLine) -> Row:
         whole_amount=line.whole_amount,
         is_explained=line.is_explained,
         origin=line.origin and line.origin.value,
+        rejected_ids=sorted(line.rejected_ids),
         sources=[source.value for source in line.sources],
     )
 

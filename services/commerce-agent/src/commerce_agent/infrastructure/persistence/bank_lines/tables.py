@@ -62,6 +62,8 @@ bank_lines = Table(
     timestamp_column("explained_at"),
     Column("explained_by", Text, nullable=False),
     Column("is_held", Boolean, nullable=False),
+    timestamp_column("private_at"),
+    Column("rejected_ids", ARRAY(Uuid), nullable=False, server_default="{}"),
     Column("awaits_match", Boolean, nullable=False),
     Column("is_fresh", Boolean, nullable=False),
     Column("version", Integer, nullable=False, server_default="1"),
@@ -83,6 +85,8 @@ bank_lines = Table(
 Searches use it, because row-level security keeps a comparison of numerics from using an index.
 """
 
+IS_PRIVATE = bank_lines.c.private_at.is_not(None) & ~bank_lines.c.is_explained
+
 bank_line_links = Table(
     "bank_line_links",
     metadata,
@@ -91,6 +95,7 @@ bank_line_links = Table(
     Column("kind", Text, nullable=False),
     Column("line_id", Uuid, nullable=False),
     Column("is_booked", Boolean, nullable=False),
+    Column("corrected_from", BigInteger),
     PrimaryKeyConstraint("tenant_id", "entry_id"),
     belongs_to("bank_lines", "line_id"),
     Index("ix_bank_line_links_line", "line_id"),

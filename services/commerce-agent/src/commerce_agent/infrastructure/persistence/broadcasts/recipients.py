@@ -40,7 +40,9 @@ HAS_CONSENT: Final = (
     "(k.marketing_consent_at IS NOT NULL AND NOT k.opted_out AND NOT k.blocked"
     f" AND {_IS_NOT_PRIVATE})"
 )
-IS_PAID: Final = f"o.status IN ({sql_list(PAID_STATUSES)}) AND NOT o.is_test"
+IS_PAID: Final = (
+    f"o.status IN ({sql_list(PAID_STATUSES)}) AND NOT o.is_test AND NOT o.is_opening_balance"
+)
 
 _CHATS: Final = "conversations c WHERE c.tenant_id = :tenant AND c.customer_id = k.id"
 

@@ -23,9 +23,10 @@ _ORDERED = text("""
     SELECT v.id, v.product_id FROM variants v
     WHERE v.tenant_id = :tenant AND v.product_id = ANY(:ids)
       AND (EXISTS (SELECT FROM order_lines l WHERE l.tenant_id = :tenant AND l.variant_id = v.id)
-           OR v.id IN (SELECT CAST(line #>> '{wanted,variant_id}' AS uuid)
-                       FROM returns, jsonb_array_elements(lines) line WHERE tenant_id = :tenant
-                         AND status IN ('requested', 'approved', 'received')))
+           OR EXISTS (SELECT FROM order_lines l WHERE l.tenant_id = :tenant AND l.pack_sku = v.sku)
+           OR v.sku IN (SELECT unnest(ARRAY[line #>> '{wanted,sku}', line #>> '{wanted,pack,sku}'])
+                        FROM returns, jsonb_array_elements(lines) line WHERE tenant_id = :tenant
+                          AND status IN ('requested', 'approved', 'received')))
 """)
 _NAMED = text("""
     SELECT CAST(jsonb_array_elements_text(discount->'product_ids') AS uuid)

@@ -11,9 +11,14 @@ from commerce_agent.domain.value_objects.catalogue.options import (
 )
 from shared.kernel.money import Money
 
+_OMITTED = (("count", 1), ("exactly", None))
+"""Defaults that are not stored, because release 0.5.0 does not know their keys."""
+
 
 def option_rows(values: Iterable[OptionGroup | ChosenOption]) -> list[dict[str, Any]]:
-    return [asdict(each) for each in values]
+    return [
+        dict(item for item in asdict(value).items() if item not in _OMITTED) for value in values
+    ]
 
 
 def to_option_groups(rows: Iterable[Mapping[str, Any]]) -> tuple[OptionGroup, ...]:
@@ -23,6 +28,7 @@ def to_option_groups(rows: Iterable[Mapping[str, Any]]) -> tuple[OptionGroup, ..
             choices=tuple(OptionChoice(**_with_money(each)) for each in row["choices"]),
             required=row["required"],
             multiple=row["multiple"],
+            exactly=row.get("exactly"),
         )
         for row in rows
     )

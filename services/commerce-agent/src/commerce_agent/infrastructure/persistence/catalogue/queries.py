@@ -5,7 +5,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, or_, select
+from sqlalchemy import ColumnElement, literal_column, or_, select
+from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.page import Page, Paging
@@ -17,7 +18,15 @@ from commerce_agent.infrastructure.persistence.catalogue.deposits import to_depo
 from commerce_agent.infrastructure.persistence.catalogue.options import to_option_groups
 from commerce_agent.infrastructure.persistence.catalogue.repository import PRODUCT_COLUMNS
 from commerce_agent.infrastructure.persistence.catalogue.sales import select_variants, to_sale
-from commerce_agent.infrastructure.persistence.catalogue.values import to_axes, to_quantity_prices
+from commerce_agent.infrastructure.persistence.catalogue.sellable import SELLABLE
+from commerce_agent.infrastructure.persistence.catalogue.values import (
+    pack_unit_sql,
+    to_axes,
+    to_pack,
+    to_pack_unit,
+    to_quantity_prices,
+    to_unit,
+)
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -47,6 +56,13 @@ class SqlProductQueries(SqlQueries):
         )
         return (await self._execute(tenant_id, found.limit(1))).first() is not None
 
+    async def has_units_or_uncounted(self, tenant_id: TenantId) -> bool:
+        found = select(variants.c.id).where(
+            variants.c.tenant_id == tenant_id,
+            or_(variants.c.unit != "", variants.c.pack_sku.is_not(None), variants.c.not_counted),
+        )
+        return (await self._execute(tenant_id, found.limit(1))).first() is not None
+
     async def list(
         self,
         tenant_id: TenantId,
@@ -63,13 +79,7 @@ class SqlProductQueries(SqlQueries):
         where = [_after(paging.after["id"], by_name=by_name)] if paging.after else []
         where += map(_contains, (search or "").replace("\0", "").split())
         if sold_out:
-            where.append(
-                _has_variant(
-                    variants.c.active,
-                    variants.c.track_stock,
-                    variants.c.on_hand <= variants.c.reserved,
-                )
-            )
+            where.append(_has_variant(variants.c.active, SELLABLE == 0))
         if category is not None:
             where.append(products.c.category == category)
         if active is not None:
@@ -129,6 +139,7 @@ async def variants_of(
         query = (
             select_variants(tenant_id)
             .where(variants.c.product_id.in_(product_ids), *where)
+            .add_columns(literal_column(pack_unit_sql("variants"), JSONB).label("pack_unit"))
             .order_by(variants.c.product_id, variants.c.position, variants.c.id)
         )
         for row in (await connection.execute(query)).mappings():
@@ -155,8 +166,12 @@ def to_variant_row(row: Mapping[Any, Any]) -> VariantRow:
         VariantRow,
         row,
         price=Money(row["price"], row["currency"]),
-        stock=row["on_hand"] - row["reserved"],
+        stock=(row["sellable"] or 0) if row["pack_sku"] else row["on_hand"] - row["reserved"],
+        sold_out_today=row["sellable"] == 0 and not row["track_stock"],
         customer=None,
         quantity_prices=to_quantity_prices(row),
         sale=to_sale(row),
+        unit=to_unit(row),
+        pack=to_pack(row),
+        pack_unit=to_pack_unit(row.get("pack_unit")),
     )

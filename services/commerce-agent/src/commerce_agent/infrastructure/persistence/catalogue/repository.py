@@ -1,5 +1,6 @@
 """SQL repository for products and their variants."""
 
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any, NoReturn
@@ -18,7 +19,7 @@ from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.events.product_events import ProductDeleted
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.value_objects.catalogue.stock import StockCause
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import (
     insert_many,
@@ -33,6 +34,10 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.deletion import delete_unused, lock_ordered
 from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
+from commerce_agent.infrastructure.persistence.catalogue.low_stock import low_stock_events
+from commerce_agent.infrastructure.persistence.catalogue.movements import (
+    record_stock_adjustments,
+)
 from commerce_agent.infrastructure.persistence.catalogue.options import (
     option_rows,
     to_option_groups,
@@ -43,15 +48,14 @@ from commerce_agent.infrastructure.persistence.catalogue.sales import (
     to_sale,
     write_sales,
 )
-from commerce_agent.infrastructure.persistence.catalogue.stock import (
-    low_stock_events,
-    record_stock_adjustments,
-)
 from commerce_agent.infrastructure.persistence.catalogue.values import (
     axis_rows,
     quantity_price_rows,
     to_axes,
+    to_pack,
     to_quantity_prices,
+    to_unit,
+    unit_columns,
 )
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.events import DomainEvent
@@ -112,6 +116,7 @@ _WRITE_VARIANTS = rows_statement(
     FROM {recordset(variants, ("id", *_VARIANT_FIELDS), counted="bigint", found="bigint")}
     WHERE v.tenant_id = :tenant AND v.id = r.id
       AND (r.found = 0 OR v.on_hand = r.counted AND v.reserved <= v.on_hand + r.found)
+      AND (r.pack_sku IS NULL OR v.reserved = v.on_hand + r.found)
     RETURNING v.id
     """  # noqa: S608 - our own columns
 )
@@ -202,6 +207,19 @@ class SqlProductRepository(TenantStore):
             for row in rows
         )
 
+    async def has_counted_stock(self) -> bool:
+        counted = select(variants.c.id).filter_by(tenant_id=self._tenant_id, track_stock=True)
+        query = counted.where(variants.c.on_hand > 0).limit(1)
+        return await self._connection.scalar(query) is not None
+
+    async def ids_with_stock_mode(self, mode: StockMode) -> Sequence[ProductId]:
+        query = select(variants.c.product_id).filter_by(
+            tenant_id=self._tenant_id, track_stock=mode is StockMode.COUNTED
+        )
+        if mode is not StockMode.COUNTED:
+            query = query.filter_by(not_counted=mode is StockMode.NOT_COUNTED)
+        return (await self._connection.scalars(query.distinct())).all()
+
     async def taken_skus(self, skus: Iterable[str]) -> frozenset[str]:
         query = select(variants.c.sku).where(
             variants.c.tenant_id == self._tenant_id, variants.c.sku == func.any(list(skus))
@@ -230,7 +248,9 @@ class SqlProductRepository(TenantStore):
         self._stock_cause = cause
 
     async def flush(self) -> list[DomainEvent]:
-        await self._insert(self._identity_map.new())
+        created = self._identity_map.new()
+        await self._insert(created)
+        await self._record_stock([(product, ()) for product in created])
         changed = list(self._identity_map.changed())
         only_variants = [
             product for product, changes, _ in changed if changes.keys() == {"variants"}
@@ -255,6 +275,7 @@ class SqlProductRepository(TenantStore):
                     counted.append((old, variant))
         await self._insert_variants(added)
         await self._write_variants(counted)
+        await self._record_stock([(product, before["variants"]) for product, _, before in changed])
         found = {new.id: new.on_hand - old.on_hand for old, new in counted}
         low = await low_stock_events(self._connection, self._tenant_id, found)
         deletions = self._deletions
@@ -294,8 +315,6 @@ class SqlProductRepository(TenantStore):
             if violated_constraint(error) == "uq_variants_tenant_id_sku":
                 raise SkuTaken([row["sku"] for row in rows]) from error
             raise
-        found = {row["id"]: row["on_hand"] for row in rows}
-        await record_stock_adjustments(self._connection, self._tenant_id, found, self._stock_cause)
 
     async def _write_variants(self, changed: Sequence[tuple[Variant, Variant]]) -> None:
         """Update variants. Orders change stock without a version bump, so reject stale counts."""
@@ -312,12 +331,26 @@ class SqlProductRepository(TenantStore):
             if new.id not in written:
                 await self._raise_stock_conflict(old, new)
         await write_sales(self._connection, self._tenant_id, changed)
+
+    async def _record_stock(self, saved: Sequence[tuple[Product, Sequence[Variant]]]) -> None:
+        """Record the stock movements of products, each given with its earlier variants."""
+        found: Counter[VariantId] = Counter()
+        repacked: Counter[VariantId] = Counter()
+        for product, earlier in saved:
+            had = Counter({variant.id: variant.on_hand for variant in earlier})
+            moved = product.pull_repacked()
+            for variant in product.variants:
+                repacked[variant.id] = moved[variant.id]
+                found[variant.id] = variant.on_hand - had[variant.id] - moved[variant.id]
+
         await record_stock_adjustments(self._connection, self._tenant_id, found, self._stock_cause)
+        cause = StockCause(MovementKind.REPACKED)
+        await record_stock_adjustments(self._connection, self._tenant_id, repacked, cause)
 
     async def _raise_stock_conflict(self, old: Variant, new: Variant) -> NoReturn:
         condition = (variants.c.tenant_id == self._tenant_id) & (variants.c.id == new.id)
         on_hand = await self._connection.scalar(select(variants.c.on_hand).where(condition))
-        if on_hand == old.on_hand:
+        if on_hand == old.on_hand and new.pack is None:
             raise StockBelowReserved(sku=new.sku, wanted=new.on_hand)
         raise VersionConflict
 
@@ -344,6 +377,7 @@ def _variant_columns(variant: Variant) -> Row:
         cost=None if variant.cost is None else variant.cost.amount,
         quantity_prices=quantity_price_rows(variant.quantity_prices),
         **sale_columns(variant.sale),
+        **unit_columns(variant.unit, variant.pack),
     )
 
 
@@ -397,4 +431,10 @@ def _to_variant(row: Mapping[Any, Any]) -> Variant:
         cost=None if row["cost"] is None else Money(row["cost"], row["currency"]),
         quantity_prices=to_quantity_prices(row),
         sale=to_sale(row),
+        unit=to_unit(row),
+        pack=to_pack(row),
+        sold_out_until=row["sold_out_until"]
+        if row["sellable"] == 0 and not row["track_stock"]
+        else None,
+        base_stock=0,
     )

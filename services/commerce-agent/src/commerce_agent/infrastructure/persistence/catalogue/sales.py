@@ -8,6 +8,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.value_objects.catalogue.prices import SalePrice
+from commerce_agent.infrastructure.persistence.catalogue.sellable import SELLABLE
 from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -19,9 +20,11 @@ SALE_LASTS: Final = """sale_last_day >= (
 
 
 def select_variants(tenant_id: TenantId) -> Select[Any]:
-    """Select a shop's variants, with the column that `to_sale` needs."""
+    """Select a shop's variants, with ``sellable`` and the column that `to_sale` needs."""
     lasts = text(f"{SALE_LASTS} AS sale_lasts").bindparams(tenant=tenant_id)
-    return select(variants, lasts).where(variants.c.tenant_id == tenant_id)
+    return select(variants, SELLABLE.label("sellable"), lasts).where(
+        variants.c.tenant_id == tenant_id
+    )
 
 
 def to_sale(variant: Mapping[Any, Any]) -> SalePrice | None:

@@ -39,6 +39,7 @@ from commerce_agent.infrastructure.persistence.catalogue.search_sql import (
     browse_statement,
     listed_statement,
     match_statement,
+    oldest_first_statement,
 )
 from commerce_agent.infrastructure.persistence.tables import search_synonyms
 from shared.kernel import limits
@@ -193,14 +194,21 @@ class SqlCatalogueSearch:
         return replace(found, products=fused.products, total=total, near=bool(fused.products))
 
     async def best_sellers(self, tenant_id: TenantId, *, limit: int) -> SearchResult:
-        usual = Preferences(words="")
-        values: dict[str, Any] = {"tenant": tenant_id, "limit": limit}
-        values |= {"min_price": usual.min_price, "max_price": usual.max_price}
+        values = _at_any_price(tenant_id, limit)
         async with Transaction(self._database, tenant_id, tuning=_PLAN_EACH_TIME) as tx:
             sold = await BEST_SELLERS.fetch(tx.connection, values)
             values["best_sellers"] = [product_id for (product_id,) in sold]
             statement = browse_statement(False, ProductOrder.BEST_SELLING)
             return await _page(tx.connection, statement, values)
+
+    async def oldest_first(
+        self, tenant_id: TenantId, *, category: str | None = None, limit: int
+    ) -> SearchResult:
+        values = _at_any_price(tenant_id, limit)
+        if category is not None:
+            values["categories"] = [category]
+        async with Transaction(self._database, tenant_id, tuning=_PLAN_EACH_TIME) as tx:
+            return await _page(tx.connection, oldest_first_statement(category is not None), values)
 
     async def names_product(
         self, tenant_id: TenantId, words: Sequence[str], *, besides: str
@@ -236,6 +244,12 @@ class SqlCatalogueSearch:
             self._words.clear()
         self._words[tenant_id] = (self._monotonic() + self._words_ttl, source, words)
         return words
+
+
+def _at_any_price(tenant_id: TenantId, limit: int) -> dict[str, Any]:
+    usual = Preferences(words="")
+    prices = {"min_price": usual.min_price, "max_price": usual.max_price}
+    return {"tenant": tenant_id, "limit": limit, **prices}
 
 
 async def _currency(connection: AsyncConnection, tenant_id: TenantId, query: str) -> str:

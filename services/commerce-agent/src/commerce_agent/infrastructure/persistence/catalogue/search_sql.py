@@ -14,23 +14,27 @@ from commerce_agent.domain.services.search.synonyms import Phrase
 from commerce_agent.domain.services.search.vocabulary import MIN_PREFIX_LENGTH, Term
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
 from commerce_agent.infrastructure.persistence.catalogue.sales import SALE_LASTS
+from commerce_agent.infrastructure.persistence.catalogue.sellable import in_stock_sql, sellable_sql
+from commerce_agent.infrastructure.persistence.catalogue.values import pack_unit_sql
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.metadata import sql_list
 
 FOR_SALE: Final = """p.tenant_id = :tenant AND p.active AND EXISTS (
     SELECT FROM variants v WHERE v.tenant_id = :tenant AND v.product_id = p.id AND v.active)"""
 """Active products of the tenant with at least one active variant."""
-_PRICE = f"least(v.price, CASE WHEN {SALE_LASTS} THEN v.sale_price END)"
-"""The public `offer` for one unit, by which the database filters and sorts before it pages."""
+_PRICE = f"least(v.price, CASE WHEN {SALE_LASTS} THEN v.sale_price END) * v.steps_per_unit"
+"""The public `offer` for a whole unit, by which the database filters and sorts before it pages."""
 _IN_BUDGET = f"""({_PRICE} BETWEEN :min_price AND :max_price
     OR (:min_price = 0 AND :max_price = {MAX_PRICE}))"""
 """Without a budget the planner drops the price, whose subquery it would plan at every use."""
 _OFFERED = f"v.tenant_id = :tenant AND v.product_id = p.id AND v.active AND {_IN_BUDGET}"
 _IN_STOCK = f"""EXISTS (SELECT FROM variants v WHERE {_OFFERED}
-    AND (v.on_hand > v.reserved OR NOT v.track_stock))"""
+    AND {in_stock_sql("v")})"""
 _PAGE = f"""
     SELECT found.*, (
-        SELECT jsonb_agg(to_jsonb(v) - 'tenant_id' || jsonb_build_object('sale_lasts', {SALE_LASTS})
+        SELECT jsonb_agg(to_jsonb(v) - 'tenant_id' || jsonb_build_object(
+                             'sale_lasts', {SALE_LASTS}, 'sellable', {sellable_sql("v")},
+                             'pack_unit', {pack_unit_sql("v")})
                          ORDER BY v.position, v.id) FROM variants v
         WHERE v.tenant_id = :tenant AND v.product_id = found.id AND v.active
           AND {_IN_BUDGET}) AS variants
@@ -66,7 +70,7 @@ BEST_SELLERS: Final = Prepared(
          LATERAL (SELECT id, is_test FROM orders WHERE tenant_id = :tenant AND status = s.status
                   AND created_at > platform_now() - interval '90 days'
                   ORDER BY created_at DESC LIMIT 1000) AS o,
-         LATERAL (SELECT product_id, quantity FROM order_lines
+         LATERAL (SELECT product_id, quantity::real / steps_per_unit AS quantity FROM order_lines
                   WHERE tenant_id = :tenant AND order_id = o.id AND custom_id IS NULL
                   OFFSET 0) AS l
     WHERE NOT o.is_test GROUP BY 1 ORDER BY sum(l.quantity) DESC, 1 LIMIT 500
@@ -137,6 +141,11 @@ def listed_statement(within_categories: bool) -> Prepared:
     """Return the statement that loads the products ``ids``, in that order."""
     where = f"{_within(within_categories)} AND p.id = ANY(CAST(:ids AS uuid[]))"
     return Prepared(_PAGE.format(order="array_position(CAST(:ids AS uuid[]), p.id)", which=where))
+
+
+@lru_cache(maxsize=2)
+def oldest_first_statement(within_categories: bool) -> Prepared:
+    return Prepared(_PAGE.format(order="p.created_at, p.id", which=_within(within_categories)))
 
 
 @lru_cache(maxsize=8)

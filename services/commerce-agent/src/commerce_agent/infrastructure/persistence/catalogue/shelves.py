@@ -1,5 +1,6 @@
 """SQL query for the units that are in the shop, with those that orders hold."""
 
+from collections import Counter
 from collections.abc import Collection
 
 from sqlalchemy import func, select
@@ -27,13 +28,26 @@ async def read_shelves(
         .subquery()
     )
     query = (
-        select(*variants.c["id", "on_hand", "reserved"], paid.c.units)
+        select(
+            *variants.c["id", "sku", "on_hand", "reserved", "pack_sku", "pack_count"], paid.c.units
+        )
         .outerjoin_from(variants, paid, paid.c.variant_id == variants.c.id)
         .where(variants.c.tenant_id == tenant_id, variants.c.product_id.in_(product_ids))
     )
+    rows = (await connection.execute(query)).all()
+
+    # Orders from before a variant became a pack hold goods that are now counted with its base.
+    reserved = Counter({row.sku: row.reserved for row in rows})
+    unshipped = Counter({row.sku: row.units or 0 for row in rows})
+    for row in rows:
+        if row.pack_sku:
+            reserved[row.pack_sku] += reserved[row.sku] * row.pack_count
+            unshipped[row.pack_sku] += unshipped[row.sku] * row.pack_count
     return {
         row.id: Shelf(
-            available=row.on_hand - row.reserved, reserved=row.reserved, paid=row.units or 0
+            available=row.on_hand - row.reserved,
+            reserved=reserved[row.sku],
+            paid=unshipped[row.sku],
         )
-        for row in await connection.execute(query)
+        for row in rows
     }

@@ -2,70 +2,77 @@
 
 The available units have the variant's cost, and those that an order or a return holds have their
 own. Units that change sides take their value with them.
+
+A pack's line moves the row of its base. A line from before its variant became a pack still moves
+the variant's own row, which takes the units from the base and passes on those that come back.
 """
 
 from collections import Counter
-from collections.abc import Collection, Mapping
-from typing import Any
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from typing import Any, TypeAlias
 from uuid import UUID
 
-from sqlalchemy import Integer, Row, bindparam, case, exists, func, insert, select, update
+from sqlalchemy import BigInteger, Row, bindparam, case, exists, func, insert, select, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
-from commerce_agent.domain.events.product_events import StockLow
-from commerce_agent.domain.services.catalogue.average_cost import average_cost
+from commerce_agent.domain.entities.orders.line import OrderLine
+from commerce_agent.domain.services.catalogue.average_cost import average_cost, average_with_packs
+from commerce_agent.domain.services.catalogue.stock_use import Goods, Line, first_short, stock_used
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.catalogue.stock import (
-    CountReason,
     MovementKind,
     Shelf,
     StockCause,
 )
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.catalogue.low_stock import low_stock_events
+from commerce_agent.infrastructure.persistence.catalogue.movements import (
+    movement_row,
+    record_stock_adjustments,
+)
 from commerce_agent.infrastructure.persistence.catalogue.shelves import read_shelves
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import record_losses
-from commerce_agent.infrastructure.persistence.orders.costs import replace_cost
+from commerce_agent.infrastructure.persistence.orders.costs import (
+    STOCK_SKU,
+    STOCK_STEPS,
+    replace_cost,
+)
 from commerce_agent.infrastructure.persistence.orders.tables import order_lines, stock_movements
-from commerce_agent.infrastructure.persistence.tables import products, variants
-from shared.kernel.audit_actor import current_actor
+from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.events import DomainEvent
-from shared.kernel.ids import TenantId, new_id
-from shared.persistence.metadata import NOW
-from shared.persistence.tables import tenants
+from shared.kernel.ids import TenantId
 
 AVAILABLE = variants.c.on_hand - variants.c.reserved
-LOW_STOCK_LIMIT = func.coalesce(
-    variants.c.low_stock_at,
-    select(tenants.c.selling["low_stock_at"].astext.cast(Integer))
-    .where(tenants.c.id == bindparam("tenant"))
-    .scalar_subquery(),
-)
-"""A variant's own limit, or else that of the shop ``:tenant``. Null if neither has one."""
-IS_LOW = (
-    products.c.active & variants.c.active & variants.c.track_stock & (AVAILABLE <= LOW_STOCK_LIMIT)
-)
 
 _BY_ID = (variants.c.tenant_id == bindparam("tenant"), variants.c.id == bindparam("variant"))
-_QUANTITY = bindparam("wanted", type_=variants.c.reserved.type)
+_QUANTITY = bindparam("wanted", type_=BigInteger)
 _WAS_MADE_TO_ORDER = exists().where(
     stock_movements.c.tenant_id == bindparam("tenant"),
     stock_movements.c.order_id == bindparam("order"),
     stock_movements.c.variant_id == bindparam("variant"),
     stock_movements.c.kind == MovementKind.MADE_TO_ORDER,
 )
-_ORDERS_COST = select(func.max(order_lines.c.cost)).filter_by(
-    tenant_id=bindparam("tenant"), order_id=bindparam("order"), variant_id=bindparam("variant")
+_ORDERS_COST = (
+    select(func.max(order_lines.c.cost // STOCK_STEPS))
+    .where(
+        order_lines.c.tenant_id == bindparam("tenant"), order_lines.c.order_id == bindparam("order")
+    )
+    .where(variants.c.sku == STOCK_SKU)
+    .correlate(variants)
 )
 """Null for an order that is being placed: `record_costs` then copies the variant's."""
 _CHANGE = (
     update(variants)
     .where(*_BY_ID)
     .returning(
-        variants.c.id, AVAILABLE.label("available"), variants.c.cost, _ORDERS_COST.label("own_cost")
+        *variants.c["id", "cost", "pack_sku"],
+        AVAILABLE.label("available"),
+        _ORDERS_COST.label("own_cost"),
     )
 )
 _MOVE = _CHANGE.where(~_WAS_MADE_TO_ORDER)
@@ -77,8 +84,27 @@ _CONSUME = _RELEASE.values(on_hand=variants.c.on_hand - _QUANTITY)
 _PUT_BACK = _MOVE.values(on_hand=variants.c.on_hand + _QUANTITY)
 _LOCK = select(variants.c.id).where(*_BY_ID).with_for_update(key_share=True)
 _MOVEMENT = insert(stock_movements)
-_AVAILABLE = select(case((variants.c.track_stock & ~_WAS_MADE_TO_ORDER, AVAILABLE))).where(*_BY_ID)
-"""Null if the order needs no stock of the variant."""
+_BASE = variants.alias("base")
+_IS_BASE = (_BASE.c.tenant_id == variants.c.tenant_id) & (
+    _BASE.c.sku == case((variants.c.pack_sku.is_(None), variants.c.sku), else_=variants.c.pack_sku)
+)
+"""Under row-level security, a condition with ``coalesce`` would not use the index."""
+_SUPPLY = (
+    select(
+        *_BASE.c["id", "cost", "track_stock"],
+        (_BASE.c.on_hand - _BASE.c.reserved).label("available"),
+        func.coalesce(variants.c.pack_count, 1).label("steps"),
+        _WAS_MADE_TO_ORDER.label("was_made_to_order"),
+        _ORDERS_COST.label("own_cost"),
+    )
+    .join_from(variants, _BASE, _IS_BASE)
+    .where(*_BY_ID)
+)
+"""The row that has a variant's available stock today, and its ``steps`` in one of the variant."""
+_LOCK_SUPPLY = _SUPPLY.with_for_update(key_share=True)
+_IDS = select(variants.c.sku, variants.c.id).where(
+    variants.c.tenant_id == bindparam("tenant"), variants.c.sku == func.any(bindparam("skus"))
+)
 _HELD_BY_RETURN = select(
     func.sum(stock_movements.c.reserved),
     func.sum(stock_movements.c.reserved * stock_movements.c.cost),
@@ -88,15 +114,9 @@ _HELD_BY_RETURN = select(
     variant_id=bindparam("variant"),
     return_id=bindparam("return"),
 )
-_LOW = (
-    select(variants.c.id, variants.c.product_id, AVAILABLE, LOW_STOCK_LIMIT, NOW)
-    .join_from(variants, products)
-    .where(
-        variants.c.tenant_id == bindparam("tenant"),
-        variants.c.id == func.any(bindparam("variants")),
-        IS_LOW,
-    )
-)
+
+_Moves: TypeAlias = list[tuple[tuple[str, VariantId], int]]
+"""Steps for each SKU and its id, sorted by SKU, which is the lock order for all writers."""
 
 
 class SqlStock(TenantStore):
@@ -107,19 +127,30 @@ class SqlStock(TenantStore):
         # Netted, so that a changed order, which releases and reserves again, crosses no limit.
         self._added: Counter[VariantId] = Counter()
 
-    async def reserve(self, order: Order, *, had: Order | None = None) -> None:
-        if order.is_test:
+    async def reserve(
+        self, order: Order, *, had: Order | None = None, corrects_stock: bool = False
+    ) -> None:
+        if order.is_test and not corrects_stock:
             await self.require_available(order)
-        for (sku, variant_id), wanted in _to_move(order):
-            if moved := await self._update(_RESERVE, order, variant_id, wanted):
-                await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted)
-                if _differ(moved.cost, moved.own_cost):
-                    kept = dict(_sorted(had)).get((sku, variant_id), 0) if had else 0
-                    await self._take_again(order, moved, wanted, min(kept, wanted))
-            elif (left := await self._available(order, variant_id)) is None:
-                await self._record(order, variant_id, MovementKind.MADE_TO_ORDER)
-            else:
-                raise OutOfStock(sku=sku, wanted=wanted, available=left)
+        for (sku, variant_id), wanted in await self._to_move(order):
+            moved = await self._update(_RESERVE, order, variant_id, wanted)
+            if moved is None:
+                supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
+                if supply.was_made_to_order or not supply.track_stock:
+                    await self._record(order, variant_id, MovementKind.MADE_TO_ORDER)
+                    continue
+                if corrects_stock:
+                    await self._raise_count(order, supply, wanted)
+                    supply = await self._supply(_SUPPLY, order, variant_id)
+                _require(_lines(order), sku, supply.available // supply.steps)
+                await self._repack(supply, variant_id, wanted, supply.own_cost)
+                moved = await self._update(_RESERVE, order, variant_id, wanted)
+                assert moved is not None
+
+            await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted)
+            if _differ(moved.cost, moved.own_cost):
+                kept = stock_used(_lines(had))[sku] if had else 0
+                await self._take_again(order, moved, wanted, min(kept, wanted))
 
     async def try_reserve(self, order: Order) -> bool:
         await self.lock(order)
@@ -131,40 +162,44 @@ class SqlStock(TenantStore):
         return True
 
     async def lock(self, *orders: Order) -> None:
-        for _, variant_id in sorted({key for each in orders for key, _ in _to_move(each)}):
+        keys = {key for order in orders for key, _ in await self._to_move(order)}
+        for _, variant_id in sorted(keys):
             await self._connection.execute(
                 _LOCK, {"tenant": self._tenant_id, "variant": variant_id}
             )
 
     async def release(self, order: Order) -> None:
-        for (_, variant_id), wanted in _to_move(order):
+        for (_, variant_id), wanted in await self._to_move(order):
             if moved := await self._update(_RELEASE, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RELEASED, reserved=-wanted)
-                await self._average_in(moved, wanted, moved.own_cost)
+                await self._take_back(order, moved, wanted, moved.own_cost)
 
     async def consume(self, order: Order) -> None:
-        for (_, variant_id), wanted in _to_move(order):
+        for (_, variant_id), wanted in await self._to_move(order):
             if await self._update(_CONSUME, order, variant_id, wanted):
                 await self._record(
                     order, variant_id, MovementKind.CONSUMED, reserved=-wanted, on_hand=-wanted
                 )
 
     async def put_back(self, order: Order) -> None:
-        for (_, variant_id), wanted in _to_move(order):
+        for (_, variant_id), wanted in await self._to_move(order):
             if moved := await self._update(_PUT_BACK, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RETURNED, on_hand=wanted)
-                await self._average_in(moved, wanted, moved.own_cost)
+                await self._take_back(order, moved, wanted, moved.own_cost)
 
     async def reserve_wanted(self, order: Order, order_return: Return) -> None:
-        for (sku, variant_id), wanted in _wanted(order_return):
-            left = await self._lock_available(variant_id)
-            if left is not None and left < wanted:
-                raise OutOfStock(sku=sku, wanted=wanted, available=left)
-            if left is not None:
+        goods = _wanted(order_return)
+        for (sku, variant_id), wanted in await self._moves(goods):
+            supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
+            if not supply.track_stock:
+                continue
+            _require(goods, sku, supply.available // supply.steps)
+            if not order.is_test:
+                await self._repack(supply, variant_id, wanted, None)
                 await self._shift(order, order_return, variant_id, MovementKind.RESERVED, 0, wanted)
 
     async def release_wanted(self, order: Order, order_return: Return) -> None:
-        for (_, variant_id), _ in _wanted(order_return):
+        for (_, variant_id), _ in await self._moves(_wanted(order_return)):
             values = self._key(order, variant_id) | {"return": order_return.id}
             held, value = (await self._connection.execute(_HELD_BY_RETURN, values)).one()
             if held:
@@ -173,15 +208,15 @@ class SqlStock(TenantStore):
                 await self._shift(order, order_return, variant_id, kind, 0, -held, cost)
 
     async def restock(self, order: Order, order_return: Return) -> None:
-        for line in sorted(order_return.lines, key=lambda each: order.line(each.line_id).sku):
-            is_goods = not order.line(line.line_id).is_custom
-            if (
-                is_goods
-                and line.restocked
-                and await self._lock_available(line.variant_id) is not None
-            ):
-                kind = MovementKind.RETURNED
-                await self._shift(order, order_return, line.variant_id, kind, line.restocked, 0)
+        lines = [
+            replace(order.line(line.line_id), quantity=line.restocked)
+            for line in order_return.lines
+            if line.restocked and not order.is_test
+        ]
+        for (_, variant_id), steps in await self._moves(lines):
+            supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
+            if supply.track_stock:
+                await self._shift(order, order_return, variant_id, MovementKind.RETURNED, steps, 0)
 
     async def received(self, receipt_id: UUID) -> dict[VariantId, int]:
         query = select(stock_movements.c.variant_id, stock_movements.c.on_hand).filter_by(
@@ -200,15 +235,69 @@ class SqlStock(TenantStore):
         self._added = +self._added
         return events
 
-    async def _lock_available(self, variant_id: VariantId) -> int | None:
-        """Lock a variant, and return its available units; ``None`` if it is made to order."""
-        query = _LOCK.with_only_columns(case((variants.c.track_stock, AVAILABLE)))
-        values = {"tenant": self._tenant_id, "variant": variant_id}
-        row = (await self._connection.execute(query, values)).first()
-        return row[0] if row else 0
+    async def _to_move(self, order: Order) -> _Moves:
+        return [] if order.is_test else await self._moves(_lines(order))
 
-    async def _average_in(self, moved: Row[Any], units: int, cost: int | None) -> None:
-        """Bring a variant's cost up to date with units of this cost that came back."""
+    async def _moves(self, lines: Sequence[Line]) -> _Moves:
+        """Return the stock that lines use. Raises `OutOfStock` for a variant that was deleted."""
+        used = stock_used(lines)
+        ids = {line.sku: line.variant_id for line in lines if isinstance(line, OrderLine)}
+        if unknown := list(used.keys() - ids.keys()):
+            rows = await self._connection.execute(
+                _IDS, {"tenant": self._tenant_id, "skus": unknown}
+            )
+            ids |= {row.sku: row.id for row in rows}
+        for sku in used.keys() - ids.keys():
+            _require(lines, sku, 0)
+        return sorted(((sku, ids[sku]), steps) for sku, steps in used.items())
+
+    async def _supply(self, query: Any, order: Order, variant_id: VariantId) -> Row[Any]:
+        """Raises `OutOfStock` if a line's variant is gone, and `VersionConflict` if a base is."""
+        row = (await self._connection.execute(query, self._key(order, variant_id))).first()
+        if row is None:
+            for sku in (line.sku for line in order.lines if line.variant_id == variant_id):
+                _require(order.lines, sku, 0)
+            raise VersionConflict
+        return row
+
+    async def _raise_count(self, order: Order, supply: Row[Any], wanted: int) -> None:
+        """Add the steps that a locked supply lacks for an order, as a count by its seller."""
+        missing = wanted * supply.steps - supply.available
+        if missing <= 0:
+            return
+
+        change = update(variants).filter_by(tenant_id=self._tenant_id, id=supply.id)
+        await self._connection.execute(change.values(on_hand=variants.c.on_hand + missing))
+        self._added[supply.id] += missing
+        row = movement_row(self._tenant_id, supply.id, MovementKind.COUNTED, missing)
+        await self._connection.execute(_MOVEMENT, row | {"corrected_for": order.id})
+
+    async def _repack(
+        self, base: Row[Any], variant_id: VariantId, packs: int, cost: int | None
+    ) -> None:
+        """Move packs of this cost from a locked base to the pack's row, or back if negative."""
+        if base.id == variant_id:
+            return
+
+        added = {variant_id: packs, base.id: -packs * base.steps}
+        for row_id, steps in added.items():
+            change = update(variants).filter_by(tenant_id=self._tenant_id, id=row_id)
+            await self._connection.execute(change.values(on_hand=variants.c.on_hand + steps))
+        self._added.update(added)
+        cause = StockCause(MovementKind.REPACKED)
+        await record_stock_adjustments(self._connection, self._tenant_id, added, cause)
+
+        if cost is not None and base.cost is not None:
+            average = average_with_packs(
+                base.available, base.cost, packs=-packs, count=base.steps, pack_cost=cost
+            )
+            await self._set_cost(base.id, average)
+
+    async def _take_back(self, order: Order, moved: Row[Any], units: int, cost: int | None) -> None:
+        """Add units of this cost that came back to the average cost, or pass them to the base."""
+        if moved.pack_sku:
+            base = await self._supply(_LOCK_SUPPLY, order, moved.id)
+            await self._repack(base, moved.id, -units, cost)
         if cost is not None and _differ(moved.cost, cost):
             cost = average_cost(moved.available - units, moved.cost, added=units, added_cost=cost)
             await self._set_cost(moved.id, cost)
@@ -237,29 +326,28 @@ class SqlStock(TenantStore):
         cost: int | None = None,
     ) -> None:
         """Change a variant's counts for a return. A reservation's movement keeps its cost."""
-        if order.is_test:
-            return
         change = _CHANGE.values(
             on_hand=variants.c.on_hand + on_hand, reserved=variants.c.reserved + reserved
         )
         moved = (await self._connection.execute(change, self._key(order, variant_id))).one()
         cost = moved.cost if reserved > 0 else cost
-        await self._average_in(moved, on_hand - reserved, moved.own_cost if on_hand else cost)
         self._added[variant_id] += on_hand - reserved
-        row = _movement(self._tenant_id, variant_id, kind, on_hand, reserved)
+        row = movement_row(self._tenant_id, variant_id, kind, on_hand, reserved)
         await self._connection.execute(
             _MOVEMENT, row | {"order_id": order.id, "return_id": cause.id, "cost": cost}
         )
+        if reserved <= 0:
+            own_cost = moved.own_cost if on_hand else cost
+            await self._take_back(order, moved, on_hand - reserved, own_cost)
 
     async def require_available(self, order: Order) -> None:
-        for (sku, variant_id), quantity in _sorted(order):
-            available = await self._available(order, variant_id)
-            if available is not None and available < quantity:
-                raise OutOfStock(sku=sku, wanted=quantity, available=available)
-
-    async def _available(self, order: Order, variant_id: VariantId) -> int | None:
-        row = (await self._connection.execute(_AVAILABLE, self._key(order, variant_id))).first()
-        return row[0] if row else 0
+        lines = _lines(order)
+        taken: Counter[VariantId] = Counter()
+        for (sku, variant_id), wanted in await self._moves(lines):
+            supply = await self._supply(_SUPPLY, order, variant_id)
+            if supply.track_stock and not supply.was_made_to_order:
+                _require(lines, sku, (supply.available - taken[supply.id]) // supply.steps)
+                taken[supply.id] += wanted * supply.steps
 
     async def _update(
         self, statement: Any, order: Order, variant_id: VariantId, wanted: int
@@ -277,7 +365,7 @@ class SqlStock(TenantStore):
         on_hand: int = 0,
     ) -> None:
         self._added[variant_id] += on_hand - reserved
-        row = _movement(self._tenant_id, variant_id, kind, on_hand, reserved)
+        row = movement_row(self._tenant_id, variant_id, kind, on_hand, reserved)
         await self._connection.execute(_MOVEMENT, row | {"order_id": order.id})
 
     def _key(self, order: Order, variant_id: VariantId) -> dict[str, Any]:
@@ -288,86 +376,21 @@ def _differ(cost: int | None, other: int | None) -> bool:
     return None not in (cost, other) and cost != other
 
 
-def _to_move(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
-    return [] if order.is_test else _sorted(order)
+def _lines(order: Order) -> Sequence[OrderLine]:
+    """Leave out refunded units: their refund has decided whether they return to stock."""
+    return order.refunds.remaining(order.lines)
 
 
-def _sorted(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
-    """Return the quantity per variant, sorted by SKU, which is the lock order for all writers.
-
-    Refunded units are left out: their refund has decided whether they return to stock.
-    """
-    wanted: Counter[tuple[str, VariantId]] = Counter()
-    for line in order.refunds.remaining(order.lines):
-        if not line.is_custom:
-            wanted[line.sku, line.variant_id] += line.quantity
-    return sorted(wanted.items())
-
-
-def _wanted(order_return: Return) -> list[tuple[tuple[str, VariantId], int]]:
-    units: Counter[tuple[str, VariantId]] = Counter()
-    for line in order_return.lines:
-        if line.wanted:
-            units[line.wanted.sku, line.wanted.variant_id] += line.quantity
-    return sorted(units.items())
-
-
-def _movement(
-    tenant_id: TenantId, variant_id: VariantId, kind: MovementKind, on_hand: int, reserved: int = 0
-) -> dict[str, Any]:
-    actor = current_actor()
-    return {
-        "tenant_id": tenant_id,
-        "id": new_id(),
-        "variant_id": variant_id,
-        "kind": kind.value,
-        "on_hand": on_hand,
-        "reserved": reserved,
-        "actor": actor.name,
-        "via": actor.via.value if actor.via and actor.name else "",
-    }
-
-
-async def record_stock_adjustments(
-    connection: AsyncConnection,
-    tenant_id: TenantId,
-    added: Mapping[VariantId, int],
-    cause: StockCause = StockCause(),  # noqa: B008 - immutable
-) -> None:
-    """Record stock movements for changes to the quantity on hand that no order made.
-
-    A sale elsewhere is stored as a count with a receipt id, which release 0.3.0 can read.
-    """
-    costs = {variant_id: cost.amount for variant_id, cost in cause.costs.items()}
-    kind = MovementKind.COUNTED if cause.kind is MovementKind.SOLD_ELSEWHERE else cause.kind
-    rows = [
-        _movement(tenant_id, variant_id, kind, number)
-        | {"note": cause.note, "receipt_id": cause.receipt_id, "cost": costs.get(variant_id)}
-        for variant_id, number in added.items()
-        if number
-    ]
-    await insert_many(connection, stock_movements, rows)
-    if cause.reason is CountReason.STOCKTAKE:
-        await record_losses(connection, tenant_id, [row["id"] for row in rows])
-
-
-async def low_stock_events(
-    connection: AsyncConnection, tenant_id: TenantId, added: Mapping[VariantId, int]
-) -> list[DomainEvent]:
-    """Return an event for each variant that these changes, already written, took to its limit."""
-    lowered = [variant_id for variant_id, units in added.items() if units < 0]
-    if not lowered:
-        return []
-    rows = await connection.execute(_LOW, {"tenant": tenant_id, "variants": lowered})
+def _wanted(order_return: Return) -> list[Goods]:
     return [
-        StockLow(
-            tenant_id=tenant_id,
-            occurred_at=at,
-            product_id=product_id,
-            variant_id=variant_id,
-            available=available,
-            limit=limit,
-        )
-        for variant_id, product_id, available, limit, at in rows
-        if available - added[variant_id] > limit
+        Goods(line.wanted.sku, line.wanted.pack, line.quantity, line.unit)
+        for line in order_return.lines
+        if line.wanted
     ]
+
+
+def _require(lines: Sequence[Line], sku: str, available: int) -> None:
+    """Raise `OutOfStock` for an ordered variant, unless the stock of ``sku`` covers the lines."""
+    if short := first_short(lines, sku, available):
+        goods, left = short
+        raise OutOfStock(sku=goods.sku, wanted=goods.quantity, available=left, unit=goods.unit)

@@ -9,11 +9,11 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.services.catalogue.average_cost import average_cost
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
-from commerce_agent.domain.value_objects.pricing import divide_half_up
 from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
 from commerce_agent.infrastructure.persistence.reports.tables import stock_losses
 from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.ids import TenantId
+from shared.kernel.money import divide_half_up
 
 _LOSS: Final = stock_losses.c
 _MOVE: Final = stock_movements.c

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import case, func, select
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.stock_queries import (
@@ -11,15 +11,18 @@ from commerce_agent.application.queries.stock_queries import (
     StockMovement,
     UnexplainedCount,
 )
-from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, Shelf
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, Shelf, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.catalogue.low_stock import IS_LOW
+from commerce_agent.infrastructure.persistence.catalogue.sellable import SELLABLE
 from commerce_agent.infrastructure.persistence.catalogue.shelves import read_shelves
-from commerce_agent.infrastructure.persistence.catalogue.stock import AVAILABLE, IS_LOW
+from commerce_agent.infrastructure.persistence.catalogue.stock import AVAILABLE
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import (
     LOST_UNITS,
     UNEXPLAINED_UNITS,
 )
+from commerce_agent.infrastructure.persistence.catalogue.values import to_unit
 from commerce_agent.infrastructure.persistence.orders.tables import orders, stock_movements
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
@@ -29,11 +32,11 @@ from shared.persistence.unit_of_work import Transaction
 
 _LEVELS = select(
     *variants.c["product_id", "sku", "track_stock", "on_hand", "reserved", "low_stock_at"],
-    *variants.c["cost", "currency"],
+    *variants.c["cost", "currency", "not_counted", "unit", "steps_per_unit"],
     products.c.name.label("product_name"),
     variants.c.id.label("variant_id"),
     variants.c.name.label("variant_name"),
-    AVAILABLE.label("available"),
+    case((variants.c.track_stock, SELLABLE), else_=AVAILABLE).label("available"),
     func.coalesce(IS_LOW, False).label("is_low"),
 ).join_from(variants, products)
 
@@ -47,8 +50,9 @@ def _running_total(change: Any) -> Any:
 
 _MOVEMENTS = select(
     stock_movements,
-    *variants.c["sku", "currency"],
+    *variants.c["sku", "currency", "unit", "steps_per_unit"],
     variants.c.name.label("variant_name"),
+    func.coalesce(*stock_movements.c["order_id", "corrected_for"]).label("for_order"),
     _running_total(stock_movements.c.on_hand).label("on_hand_after"),
     _running_total(stock_movements.c.on_hand - stock_movements.c.reserved).label("available_after"),
 ).join_from(variants, stock_movements)
@@ -75,7 +79,15 @@ class SqlStockQueries(SqlQueries):
         query = query.params(tenant=tenant_id)
         page = await self._select_page(tenant_id, query, limit, cursor, sku=variants.c.sku)
         return page.map(
-            lambda row: from_row(StockLevel, row, cost=_cost(row) if with_costs else None)
+            lambda row: from_row(
+                StockLevel,
+                row,
+                stock_mode=StockMode.of(
+                    track_stock=row["track_stock"], not_counted=row["not_counted"]
+                ),
+                unit=to_unit(row),
+                cost=_cost(row) if with_costs else None,
+            )
         )
 
     async def shelves(
@@ -98,7 +110,7 @@ class SqlStockQueries(SqlQueries):
         if variant_id is not None:
             wanted.append(variants.c.id == variant_id)
         moves = _MOVEMENTS.where(*wanted).subquery()
-        number = select(orders.c.number).filter_by(tenant_id=tenant_id, id=moves.c.order_id)
+        number = select(orders.c.number).filter_by(tenant_id=tenant_id, id=moves.c.for_order)
         query = select(moves, number.scalar_subquery().label("order_number"))
         for name, units in (("lost", LOST_UNITS), ("unexplained", UNEXPLAINED_UNITS)):
             own = select(units).select_from(stock_movements)
@@ -111,6 +123,8 @@ class SqlStockQueries(SqlQueries):
                 StockMovement,
                 row,
                 kind=_kind(row),
+                order_id=row["for_order"],
+                unit=to_unit(row),
                 cost=_cost(row) if with_costs else None,
             )
         )
@@ -131,6 +145,7 @@ class SqlStockQueries(SqlQueries):
                 products.c.name.label("product_name"),
                 variants.c.name.label("variant_name"),
                 UNEXPLAINED_UNITS.label("units"),
+                *variants.c["unit", "steps_per_unit"],
             )
             .join_from(variants, products)
             .join_from(variants, stock_movements)
@@ -139,7 +154,11 @@ class SqlStockQueries(SqlQueries):
             .order_by(variants.c.sku)
         )
         rows = await self._execute(tenant_id, query)
-        return [from_row(UnexplainedCount, row) for row in rows.mappings() if row["units"]]
+        return [
+            from_row(UnexplainedCount, row, unit=to_unit(row))
+            for row in rows.mappings()
+            if row["units"]
+        ]
 
 
 def _kind(row: Mapping[Any, Any]) -> MovementKind:

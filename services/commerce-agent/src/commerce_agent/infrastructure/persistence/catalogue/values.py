@@ -1,11 +1,12 @@
-"""The JSON form of a product's axes and of a variant's quantity prices."""
+"""The stored form of a product's axes, and of a variant's quantity prices, unit and pack."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
 from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Pack, Unit
 from shared.kernel.money import Money
 
 
@@ -31,3 +32,33 @@ def to_quantity_prices(variant: Mapping[Any, Any]) -> tuple[QuantityPrice, ...]:
         )
         for step in variant["quantity_prices"]
     )
+
+
+def unit_columns(unit: Unit, pack: Pack | None) -> dict[str, Any]:
+    """Return the columns that ``variants`` and ``order_lines`` have for a unit and a pack."""
+    return {
+        "unit": unit.name,
+        "steps_per_unit": unit.steps,
+        "pack_sku": pack and pack.sku,
+        "pack_count": pack and pack.count,
+    }
+
+
+def to_unit(row: Mapping[Any, Any]) -> Unit:
+    return Unit(row["unit"], row["steps_per_unit"]) if row["unit"] else NO_UNIT
+
+
+def to_pack(row: Mapping[Any, Any]) -> Pack | None:
+    return Pack(row["pack_sku"], row["pack_count"]) if row["pack_sku"] else None
+
+
+def pack_unit_sql(alias: str) -> str:
+    """Select the unit of a pack's content. The variant that it holds may be off sale."""
+    return f"""CASE WHEN {alias}.pack_sku IS NOT NULL THEN (
+        SELECT jsonb_build_array(base.unit, base.steps_per_unit) FROM variants base
+        WHERE base.tenant_id = {alias}.tenant_id AND base.sku = {alias}.pack_sku) END
+    """  # noqa: S608 - constants
+
+
+def to_pack_unit(stored: Sequence[Any] | None) -> Unit:
+    return Unit(*stored) if stored else NO_UNIT

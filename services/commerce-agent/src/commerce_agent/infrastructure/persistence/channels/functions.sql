@@ -21,3 +21,22 @@ $$;
 CREATE TRIGGER track_outage
 BEFORE INSERT OR UPDATE OF state, phone, active, unable_to_send_since ON channels
 FOR EACH ROW EXECUTE FUNCTION track_outage();
+
+-- Holds heard_until back during an outage. Triggers fire by name, so it follows track_outage.
+CREATE FUNCTION track_unheard_time() RETURNS trigger
+LANGUAGE plpgsql AS $$
+BEGIN
+    IF NOT NEW.active THEN
+        NEW.heard_until := NULL;
+    -- Meta still delivers to a number that cannot send.
+    ELSIF NEW.kind = 'waha' AND NEW.unable_to_send_since IS NOT NULL THEN
+        NEW.heard_until := coalesce(NEW.heard_until, NEW.unable_to_send_since);
+        NEW.reconnected_at := NULL;
+    END IF;
+    RETURN NEW;
+END
+$$;
+
+CREATE TRIGGER track_unheard_time
+BEFORE INSERT OR UPDATE OF state, phone, active, unable_to_send_since, heard_until ON channels
+FOR EACH ROW EXECUTE FUNCTION track_unheard_time();

@@ -8,11 +8,14 @@ from typing import Any, Final
 from sqlalchemy import func, select, text, update
 
 from commerce_agent.application.ports.channels import GapRepair
+from commerce_agent.application.ports.inbound import GAP_REPAIR, ORIGIN_HEADER
+from commerce_agent.application.tasks import MEDIA_TASK
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.customers.erased_addresses import last_erasure
 from commerce_agent.infrastructure.persistence.tables import conversations
+from shared.channels.webhooks import SOURCES
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.tables import channels
@@ -32,6 +35,18 @@ _UNKNOWN = text(
 )
 """Both directions are named because the index has the direction before the id. A message that was
 not decrypted counts as unknown: the history may hold its readable version."""
+_IS_PROCESSED = text(
+    """
+    SELECT NOT EXISTS (SELECT FROM inbox_events WHERE tenant_id = :tenant AND state = 'received'
+                       AND (received_at <= :until OR headers ->> :origin = :history)
+                       AND source = ANY(:sources))
+       AND NOT EXISTS (SELECT FROM messages WHERE tenant_id = :tenant AND channel_id = :channel
+                       AND sent_at <= :until AND id = ANY(ARRAY(
+                           SELECT CAST(key AS uuid) FROM queue_messages
+                           WHERE tenant_id = :tenant AND kind = :download)))
+    """
+).bindparams(origin=ORIGIN_HEADER, history=GAP_REPAIR, sources=list(SOURCES), download=MEDIA_TASK)
+"""Events of all the shop's numbers count, because numbers can share a webhook."""
 _LID_ONLY_ADDRESSES = text(
     """
     SELECT a.address FROM customer_aliases a
@@ -63,6 +78,10 @@ class SqlChannelHistory(TenantStore):
 
     async def set_gap_repair(self, channel_id: ChannelId, state: GapRepair) -> None:
         await self._change(channel_id, gap_repair=state.value)
+
+    async def is_processed(self, channel_id: ChannelId, *, until: datetime) -> bool:
+        values = {"tenant": self._tenant_id, "channel": channel_id, "until": until}
+        return bool(await self._connection.scalar(_IS_PROCESSED, values))
 
     async def unknown_ids(self, channel_id: ChannelId, native_ids: Sequence[str]) -> set[str]:
         rows = await self._connection.execute(

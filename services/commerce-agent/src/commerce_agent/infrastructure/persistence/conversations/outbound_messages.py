@@ -29,6 +29,8 @@ from shared.persistence.tables import channels, sends
 from shared.persistence.unit_of_work import Transaction
 
 SEND_TASK = "send"
+OUTDATED = "outdated"
+"""The error code of a notice that was cancelled as no longer true."""
 
 _UNPROMPTED_AND_WAITING = """
     e.tenant_id = :tenant AND e.conversation_id = :conversation AND e.state = 'pending'
@@ -101,7 +103,8 @@ _UNANNOUNCED = text(
                count(*) AS total
         FROM sends s
         WHERE s.tenant_id = o.tenant_id AND s.conversation_id = :conversation
-          AND s.state <> 'cancelled' AND strpos(s.body, o.number) > 0) AS naming
+          AND s.state <> 'cancelled' AND strpos(s.body, o.number) > 0
+          AND (s.kind, s.error_code) IS DISTINCT FROM ('ai', 'too_old')) AS naming
     WHERE o.tenant_id = :tenant AND o.customer_id = :customer
       AND (o.status = 'confirmed' OR (o.status = 'paid' AND o.total = 0))
       AND naming.total = naming.queued
@@ -198,6 +201,7 @@ class SqlSendStore:
 
     async def has(self, reply_id: ReplyId) -> bool:
         query = select(sends.c.id).filter_by(tenant_id=self._tenant_id, reply_id=reply_id)
+        query = query.where(sends.c.error_code.is_distinct_from(OUTDATED))
         return (await self._connection.execute(query.limit(1))).first() is not None
 
     async def unannounced_orders(self, conversation: Conversation) -> list[UnannouncedOrder]:

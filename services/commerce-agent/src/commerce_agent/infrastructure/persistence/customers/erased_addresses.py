@@ -1,4 +1,4 @@
-"""When an address was erased, so that its messages are not loaded from WhatsApp again.
+"""Stores when an address was erased, so that its messages are not loaded from WhatsApp again.
 
 Only a checksum of 20 bits is kept. Thousands of phone numbers share each, so the number cannot be
 read from it. A customer who shares one with an erased customer only lacks earlier messages.

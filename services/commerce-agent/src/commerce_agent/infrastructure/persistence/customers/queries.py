@@ -1,5 +1,6 @@
 """SQL read queries for customers and their timelines."""
 
+import json
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 from uuid import UUID
@@ -24,9 +25,11 @@ from commerce_agent.application.queries.customer_queries import (
 from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.domain.entities.customer import CustomerNotFound
 from commerce_agent.domain.value_objects.ai_mode import AiMode
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.customers.contact import VipRule
 from commerce_agent.domain.value_objects.customers.phone import phone_search_digits
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
+from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
@@ -140,19 +143,26 @@ _TIMELINE = """
         WHERE conversations.tenant_id = :tenant AND customer_id = :customer
         UNION ALL
         SELECT id, 'order', coalesce(confirmed_at, created_at), id, number, status,
-               (SELECT string_agg(quantity || ' × ' || name, ', ' ORDER BY position)
+               (SELECT json_agg(json_build_array(name, quantity, unit, steps_per_unit)
+                                ORDER BY position)::text
                 FROM order_lines WHERE tenant_id = :tenant AND order_id = theirs.id),
                total, currency, NULL
         FROM theirs WHERE number IS NOT NULL OR status = 'draft' AND subtotal > 0
         UNION ALL
         SELECT e.id, CASE e.account WHEN 'captured' THEN 'payment' ELSE 'refund' END,
-               e.created_at, theirs.id, theirs.number, p.status, p.method, abs(e.amount),
+               e.created_at, paid.id, paid.number, p.status, p.method, abs(e.amount),
                e.currency, NULL
         FROM theirs,
             LATERAL (SELECT id, status, method FROM payments
                      WHERE tenant_id = :tenant AND order_id = theirs.id OFFSET 0) p,
             LATERAL (SELECT * FROM ledger_entries WHERE tenant_id = :tenant AND payment_id = p.id
-                       AND (account = 'refunded' OR account = 'captured' AND amount > 0) OFFSET 0) e
+                       AND (account = 'refunded' OR account = 'captured' AND amount > 0)
+                     OFFSET 0) e,
+            -- One receipt can pay several orders. The posting's other side names the order.
+            LATERAL (SELECT id, number FROM orders WHERE tenant_id = :tenant AND id = coalesce(
+                (SELECT order_id FROM ledger_entries
+                 WHERE tenant_id = :tenant AND posting_id = e.posting_id AND order_id IS NOT NULL
+                 LIMIT 1), theirs.id) OFFSET 0) paid
         UNION ALL
         SELECT id, 'ticket', created_at, id, number::text, status, subject, NULL, NULL, NULL
         FROM visible_tickets WHERE tenant_id = :tenant AND customer_id = :customer
@@ -175,6 +185,7 @@ class SqlCustomerTimeline(SqlQueries):
         viewer: Viewer | None = None,
         limit: int = 50,
         cursor: str | None = None,
+        language: str = Language.ENGLISH,
     ) -> Page[TimelineEntry]:
         """List entries of these kinds that the viewer may see. Raises `BadCursor`, `BadLimit`."""
         paging = Paging(limit, cursor, at=parse_timestamp, id=UUID)
@@ -182,14 +193,23 @@ class SqlCustomerTimeline(SqlQueries):
         query = VisibilityFilter.by(viewer).query(_TIMELINE).add_cte(_CUSTOMER_ORDERS)
         values = {"tenant": tenant_id, "customer": customer_id, "kinds": sorted(kinds)}
         rows = await self._execute(tenant_id, query, {**values, **position})
-        return paging.page([_to_entry(row) for row in rows], lambda entry: [entry.at, entry.id])
+        entries = [_to_entry(row, language) for row in rows]
+        return paging.page(entries, lambda entry: [entry.at, entry.id])
 
 
-def _to_entry(row: Row[Any]) -> TimelineEntry:
+def _items_text(lines_json: str, language: str) -> str:
+    return ", ".join(
+        f"{Unit(unit, steps).format(quantity, language)} × {name}"
+        for name, quantity, unit, steps in json.loads(lines_json)
+    )
+
+
+def _to_entry(row: Row[Any], language: str) -> TimelineEntry:
+    has_items = row.kind == TimelineKind.ORDER and row.text
     return from_row(
         TimelineEntry,
         row._mapping,
         kind=TimelineKind(row.kind),
-        text=row.text or "",
+        text=_items_text(row.text, language) if has_items else row.text or "",
         amount=None if row.amount is None else Money(row.amount, row.currency),
     )

@@ -92,6 +92,7 @@ _COUNT_ORDERS = text(
                               WHERE kind <> 'waived') END), 0)
         FROM orders o, LATERAL (SELECT adjustments -> 'exchange_of' IS NULL) exchange (is_sale)
         WHERE tenant_id = :tenant AND customer_id = :customer AND NOT is_test
+          AND NOT is_opening_balance
           AND (status IN ({sql_list(PAID_STATUSES)}) OR (status = 'confirmed' AND NOT is_sale)))
     WHERE tenant_id = :tenant AND id = :customer
     """  # noqa: S608 - constants

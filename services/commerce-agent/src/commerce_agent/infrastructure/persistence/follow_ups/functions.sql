@@ -40,7 +40,8 @@ BEGIN
             JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
             WHERE p.tenant_id = p_tenant AND p.id = f.product_id AND p.active
             AND v.id = coalesce(f.variant_id, v.id) AND v.active
-            AND (v.on_hand > v.reserved OR NOT v.track_stock)
+            AND (variant_sellable(v.tenant_id, v.track_stock, v.on_hand, v.reserved,
+                v.sold_out_until, v.pack_sku, v.pack_count) > 0) IS NOT FALSE
         ) THEN 'sold_out'
         WHEN f.author IS NULL AND c.owner <> 'ai' OR EXISTS (
             SELECT FROM domain_events e

@@ -4,7 +4,7 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Final
 
-from sqlalchemy import Text, cast, exists, or_, select, text, update
+from sqlalchemy import Text, cast, exists, func, or_, select, text, update
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
@@ -17,13 +17,15 @@ from commerce_agent.domain.entities.model_health import (
 )
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.events.conversation_events import ConversationAssigned
+from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import TicketId
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.tables import conversations, messages
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from llm_worker.infrastructure.persistence.llm_budget_repository import SqlLLMBudgetRepository
-from shared.health.problems import ModelFault, ModelRole
+from shared.health.models import fault_columns, stored_fault
+from shared.health.problems import ModelRole
 from shared.kernel.ids import ConversationId
 from shared.persistence.tables import ACTIVITY, domain_events, model_health, sends
 
@@ -71,7 +73,7 @@ class SqlModelHealthStore(TenantStore):
                 successor=row.successor,
             ),
             check_at=row.check_at,
-            fault=row.fault and ModelFault(row.fault),
+            fault=stored_fault(row),
             failing_since=row.failing_since,
             recovered_at=row.recovered_at,
             is_outage=row.is_outage,
@@ -79,7 +81,7 @@ class SqlModelHealthStore(TenantStore):
         )
 
     async def save(self, health: ModelHealth) -> None:
-        values = asdict(health)
+        values = asdict(health) | fault_columns(health.fault)
         values |= values.pop("description")
         own = update(model_health).filter_by(tenant_id=self._tenant_id, role=health.role.value)
         await self._connection.execute(own.values(values))
@@ -94,6 +96,15 @@ class SqlModelHealthStore(TenantStore):
         if only is not None:
             query = query.where(conversations.c.id == only)
         return list(await self._connection.scalars(query))
+
+    async def delayed_chats(self) -> list[ConversationId]:
+        query = select(conversations.c.id).where(
+            conversations.c.tenant_id == self._tenant_id,
+            conversations.c.owner == Owner.AI,
+            conversations.c.first_unanswered_at <= func.platform_now(),
+            conversations.c.trouble.is_not(None),
+        )
+        return list(await self._connection.scalars(query.order_by(conversations.c.id)))
 
     async def reopen_messages(self, conversation_id: ConversationId, *, since: datetime) -> None:
         own = {"tenant_id": self._tenant_id, "conversation_id": conversation_id}

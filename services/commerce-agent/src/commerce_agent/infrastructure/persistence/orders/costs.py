@@ -1,20 +1,30 @@
 """Keeps what the reports need of a placed order. `Order` has no cost, so it cannot leak one."""
 
 from collections.abc import Mapping
+from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import text, update
+from sqlalchemy import BigInteger, func, literal, select, text, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.catalogue.stock_use import content_of
 from commerce_agent.domain.services.refund_shares import paid_shares
 from commerce_agent.infrastructure.persistence.orders.tables import order_lines
+from commerce_agent.infrastructure.persistence.tables import variants
+
+STOCK_SKU = func.coalesce(order_lines.c.pack_sku, order_lines.c.sku)
+STOCK_STEPS = func.coalesce(order_lines.c.pack_count, 1)
+"""A line's `content_of`. Within an order, all steps from one stock have the same cost."""
 
 _RECORD = text(
     """
     UPDATE order_lines l SET net = (CAST(:nets AS bigint[]))[l.position + 1],
-        cost = coalesce((CAST(:costs AS bigint[]))[l.position + 1],
-                        (SELECT cost FROM variants WHERE tenant_id = :tenant AND id = l.variant_id))
+        cost = coalesce(l.pack_count, 1) * coalesce((CAST(:costs AS bigint[]))[l.position + 1], (
+            SELECT coalesce(v.cost, v.pack_count * (
+                SELECT cost FROM variants WHERE tenant_id = :tenant AND sku = v.pack_sku))
+            FROM variants v WHERE v.tenant_id = :tenant  -- coalesce would not use the index
+              AND v.sku = CASE WHEN l.pack_sku IS NULL THEN l.sku ELSE l.pack_sku END))
     WHERE l.tenant_id = :tenant AND l.order_id = :order
     """
 )
@@ -35,25 +45,27 @@ _CLOSE_BILL = text(
           AND sale.at > coalesce(CAST(earlier_bills -> -1 ->> 'sold_at' AS timestamptz), 'epoch')
     ), sold_again AS (
         INSERT INTO sale_entries (tenant_id, order_id, kind, at)
-        SELECT :tenant, :order, kind, greatest(sale.at, :at) + step * interval '1 microsecond'
+        SELECT :tenant, :order, kind,
+               greatest(sale.at, coalesce(:at, platform_now())) + step * interval '1 microsecond'
         FROM sale, (VALUES ('reversed', 1), ('completed', 2)) entries (kind, step) WHERE :stays_sold
     ), noted AS (
         INSERT INTO report_changes (tenant_id, subject_id, since) VALUES (:tenant, :order, 'epoch')
     )
-    SELECT variant_id, cost FROM lines
+    SELECT coalesce(pack_sku, sku) AS sku, cost / coalesce(pack_count, 1) AS cost
+    FROM order_lines WHERE tenant_id = :tenant AND order_id = :order
     """
 )
 
 
 async def record_costs(
-    connection: AsyncConnection, order: Order, known: Mapping[UUID, int | None] | None = None
+    connection: AsyncConnection, order: Order, known: Mapping[str, int | None] | None = None
 ) -> None:
     """Store what each line sells for, net of discounts and tax, and its variant's unit cost.
 
-    That is the ``known`` cost, or else the present one.
+    That is the ``known`` cost of the stock that it uses, or else the present one.
     """
     nets = [share.net for share in paid_shares(order)[: len(order.lines)]]
-    costs = [(known or {}).get(each.variant_id) for each in order.lines]
+    costs = [(known or {}).get(content_of(line).sku) for line in order.lines]
     values = {"tenant": order.tenant_id, "order": order.id, "nets": nets, "costs": costs}
     await connection.execute(_RECORD, values)
 
@@ -61,22 +73,22 @@ async def record_costs(
 async def replace_cost(
     connection: AsyncConnection, order: Order, variant_id: UUID, cost: int
 ) -> None:
-    """Give an order's units of a variant another cost. An earlier sale keeps the old one."""
+    """Give an order's units from a variant's stock another cost. An earlier sale keeps its own."""
     await close_bill(connection, order, stays_sold=False)
     lines = update(order_lines).filter_by(tenant_id=order.tenant_id, order_id=order.id)
-    await connection.execute(lines.filter_by(variant_id=variant_id).values(cost=cost))
+    sku = select(variants.c.sku).filter_by(tenant_id=order.tenant_id, id=variant_id)
+    lines = lines.where(sku.scalar_subquery() == STOCK_SKU)
+    await connection.execute(lines.values(cost=literal(cost, BigInteger) * STOCK_STEPS))
 
 
 async def close_bill(
-    connection: AsyncConnection, order: Order, *, stays_sold: bool
-) -> dict[UUID, int | None]:
-    """Keep a sold order's bill before it is overwritten, and return its variants' costs.
+    connection: AsyncConnection, order: Order, *, stays_sold: bool, at: datetime | None = None
+) -> dict[str, int | None]:
+    """Keep a sold order's bill before it is overwritten, and return its costs by `STOCK_SKU`.
 
     An order that ``stays_sold`` has its sale taken back and entered again, so that the difference
-    counts on the day of the correction.
+    counts ``at`` the time of the correction, or else now.
     """
     key = {"tenant": order.tenant_id, "order": order.id}
-    rows = await connection.execute(
-        _CLOSE_BILL, key | {"at": order.corrected_at, "stays_sold": stays_sold}
-    )
-    return {row.variant_id: row.cost for row in rows}
+    rows = await connection.execute(_CLOSE_BILL, key | {"at": at, "stays_sold": stays_sold})
+    return {row.sku: row.cost for row in rows}

@@ -115,6 +115,8 @@ async def order_conditions(
         conditions.append(orders.c.confirmed_at < which.placed_before)
     if not which.include_tests:
         conditions.append(~orders.c.is_test)
+    if not which.include_opening_balances:
+        conditions.append(~orders.c.is_opening_balance)
     if which.only_tests:
         conditions.append(orders.c.is_test)
     if which.first_day or which.last_day:
@@ -303,10 +305,10 @@ class SqlOrderOverviews(SqlQueries):
         latest_totals = (
             select(orders.c.total)
             .where(orders.c.tenant_id == tenant_id, orders.c.confirmed_at.is_not(None))
-            .where(~orders.c.is_test, orders.c.total > 0)
+            .where(~orders.c.is_test, ~orders.c.is_opening_balance, orders.c.total > 0)
             .order_by(orders.c.confirmed_at.desc())
         )
-        on_offer = select(variants.c.price).where(
+        on_offer = select(variants.c.price * variants.c.steps_per_unit).where(
             variants.c.tenant_id == tenant_id, variants.c.price > 0
         )
         async with Transaction(self._database, tenant_id) as tx:

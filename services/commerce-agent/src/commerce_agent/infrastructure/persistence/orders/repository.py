@@ -50,6 +50,11 @@ from commerce_agent.infrastructure.persistence.catalogue.options import (
     option_rows,
     to_chosen_options,
 )
+from commerce_agent.infrastructure.persistence.catalogue.values import (
+    to_pack,
+    to_unit,
+    unit_columns,
+)
 from commerce_agent.infrastructure.persistence.delivery import delivery_row, to_delivery
 from commerce_agent.infrastructure.persistence.orders.correction_rows import (
     requested_row,
@@ -85,6 +90,7 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, TenantId
 from shared.kernel.money import Money
 from shared.persistence.mapping import from_row, to_row
+from shared.persistence.tables import bank_feeds, channels
 
 _LOCK_BASKET = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('basket ' || :tenant || ' ' || :customer, 0))"
@@ -157,6 +163,47 @@ class SqlOrderRepository(TenantStore):
         )
         return list(await self._connection.scalars(query))
 
+    async def heard_until(self, order: Order) -> datetime | None:
+        query = select(func.min(channels.c.heard_until)).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.id == order.id,
+            _is_chat_of_order(),
+            channels.c.tenant_id == self._tenant_id,
+            channels.c.id == conversations.c.channel_id,
+            channels.c.active,
+        )
+        earliest: datetime | None = await self._connection.scalar(query)
+        return earliest
+
+    async def unpaid_on_channel(self, channel_id: ChannelId) -> list[OrderId]:
+        query = select(orders.c.id).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.status == OrderStatus.CONFIRMED,
+            orders.c.expires_at.is_not(None) | orders.c.due_at.is_not(None),
+            _is_chat_of_order(),
+            conversations.c.channel_id == channel_id,
+        )
+        return list(await self._connection.scalars(query.order_by(orders.c.id)))
+
+    async def feed_failing_since(self, order: Order) -> datetime | None:
+        query = select(bank_feeds.c.failing_since).where(
+            bank_feeds.c.tenant_id == self._tenant_id,
+            self._select_chat_transfers().where(orders.c.id == order.id).exists(),
+        )
+        since: datetime | None = await self._connection.scalar(query)
+        return since
+
+    async def unpaid_chat_transfers(self) -> list[OrderId]:
+        query = self._select_chat_transfers().where(orders.c.status == OrderStatus.CONFIRMED)
+        return list(await self._connection.scalars(query.distinct().order_by(orders.c.id)))
+
+    def _select_chat_transfers(self) -> Select[*tuple[Any, ...]]:
+        return select(orders.c.id).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.payment_method == PaymentMethod.BANK_TRANSFER,
+            _is_chat_of_order(),
+        )
+
     async def is_ordered_again(self, order: Order) -> bool:
         has_same_product = exists().where(
             order_lines.c.tenant_id == self._tenant_id,
@@ -226,6 +273,10 @@ class SqlOrderRepository(TenantStore):
         )
         return int((await self._connection.execute(claim)).scalar_one())
 
+    async def lock_numbers(self) -> None:
+        months = select(order_numbers.c.month).filter_by(tenant_id=self._tenant_id)
+        await self._connection.execute(months.order_by(order_numbers.c.month).with_for_update())
+
     async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
         await self._connection.execute(
             update(orders)
@@ -263,9 +314,11 @@ class SqlOrderRepository(TenantStore):
         for order, changes, before in self._identity_map.changed():
             costs = None
             was_paid = OrderStatus(before["status"]).is_paid
-            if "corrected_at" in changes and changes.keys() & {"lines", "charges"}:
+            if before["confirmed_at"] is not None and changes.keys() & {"lines", "charges"}:
                 stays_sold = order.status.is_paid and was_paid
-                costs = await close_bill(self._connection, order, stays_sold=stays_sold)
+                costs = await close_bill(
+                    self._connection, order, stays_sold=stays_sold, at=changes.get("corrected_at")
+                )
             elif "refunds" in changes and OrderStatus.CONFIRMED in (order.status, before["status"]):
                 # An unpaid order's credits can be taken back, and an earlier sale keeps them.
                 await close_bill(self._connection, order, stays_sold=False)
@@ -315,6 +368,7 @@ class SqlOrderRepository(TenantStore):
                         "note": line.note,
                         "price_kind": line.price_kind.value,
                         "saving": line.saving,
+                        **unit_columns(line.unit, line.pack),
                     }
                     for position, line in enumerate(lines)
                 ],
@@ -360,6 +414,20 @@ async def with_lines(
     for line in (await connection.execute(lines_query)).mappings():
         lines[line["order_id"]].append(line)
     return [to_order(row, lines[row["id"]]) for row in rows]
+
+
+def _is_chat_of_order() -> ColumnElement[bool]:
+    other = conversations.alias()
+    has_later_chat = exists().where(
+        other.c.tenant_id == conversations.c.tenant_id,
+        other.c.customer_id == conversations.c.customer_id,
+        other.c.last_message_at > conversations.c.last_message_at,
+    )
+    return and_(
+        conversations.c.tenant_id == orders.c.tenant_id,
+        conversations.c.customer_id == orders.c.customer_id,
+        (conversations.c.last_message_at >= orders.c.created_at) | ~has_later_chat,
+    )
 
 
 def _select_awaited(ranges: Sequence[range], order: Order, since: datetime | None) -> Select[Any]:
@@ -481,4 +549,6 @@ def _to_line(row: Mapping[Any, Any], currency: str) -> OrderLine:
         note=row["note"],
         price_kind=PriceKind(row["price_kind"]),
         saving=row["saving"],
+        unit=to_unit(row),
+        pack=to_pack(row),
     )

@@ -92,10 +92,12 @@ orders = Table(
     Column("needs_prepayment", Boolean, nullable=False, server_default="false"),
     timestamp_column("payment_question_at"),
     timestamp_column("payment_known_at"),
+    timestamp_column("lost_time_added_at"),
     Column("earlier_bills", JSONB, nullable=False, server_default=text("'[]'")),
     Column("is_quiet_change", Boolean, nullable=False, server_default="false"),
     Column("is_recorded", Boolean, nullable=False, server_default="false"),
     Column("is_silent", Boolean, nullable=False, server_default="false"),
+    Column("is_opening_balance", Boolean, nullable=False, server_default="false"),
     timestamp_column("due_date"),
     timestamp_column("due_from"),
     timestamp_column("overdue_at"),
@@ -224,13 +226,23 @@ order_lines = Table(
     Column("cost", BigInteger),
     Column("net", BigInteger),
     Column("custom_id", UUID),
+    Column("unit", Text, nullable=False, server_default=""),
+    Column("steps_per_unit", Integer, nullable=False, server_default="1"),
+    Column("pack_sku", Text),
+    Column("pack_count", Integer),
     PrimaryKeyConstraint("tenant_id", "order_id", "position"),
     belongs_to("orders", "order_id"),
     belongs_to("variants", "variant_id"),
     CheckConstraint("(variant_id IS NULL) <> (custom_id IS NULL)", name="variant_or_custom"),
     CheckConstraint("unit_price >= 0", name="unit_price"),
-    CheckConstraint("quantity between 1 and 100000", name="quantity"),
+    CheckConstraint("quantity between 1 and 100000 * steps_per_unit", name="quantity"),
     Index("ix_order_lines_variant", "tenant_id", "variant_id"),
+    Index(
+        "ix_order_lines_pack",
+        "tenant_id",
+        "pack_sku",
+        postgresql_where=text("pack_sku is not null"),
+    ),
 )
 """Order lines, with the name and price at the time they were added.
 
@@ -267,13 +279,15 @@ stock_movements = Table(
     Column("note", Text, nullable=False, server_default=""),
     Column("receipt_id", UUID),
     Column("return_id", UUID),
+    Column("corrected_for", UUID),  # the order whose sale raised the count
     Column("cost", BigInteger),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("variants", "variant_id", ondelete="CASCADE"),
     belongs_to("orders", "order_id"),
     CheckConstraint(
-        "(kind in ('counted', 'imported', 'received') and reserved = 0 and order_id is null)"
+        "(kind in ('counted', 'imported', 'received', 'repacked') and reserved = 0"
+        " and order_id is null)"
         " or (kind = 'made_to_order' and on_hand = 0 and reserved = 0 and order_id is not null)"
         " or (kind = 'reserved' and on_hand = 0 and reserved > 0 and order_id is not null)"
         " or (kind = 'released' and on_hand = 0 and reserved < 0 and order_id is not null)"

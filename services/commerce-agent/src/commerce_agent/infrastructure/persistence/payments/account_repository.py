@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import delete, insert, select
+from sqlalchemy import delete, func, insert, select, update
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -68,6 +68,10 @@ class SqlPaymentAccountRepository(TenantStore):
         except IntegrityError as error:
             raise PaymentAccountInUse from error
 
+    async def record_invoice_fallback(self, account_id: PaymentAccountId) -> None:
+        own = update(payment_accounts).filter_by(tenant_id=self._tenant_id, id=account_id)
+        await self._connection.execute(own.values(invoice_fallback_at=func.platform_now()))
+
     async def flush(self) -> list[DomainEvent]:
         try:
             # clear the old default first: a unique index allows only one
@@ -95,7 +99,12 @@ class SqlPaymentAccountRepository(TenantStore):
 
 
 def _to_row(account: PaymentAccount) -> Row:
-    return to_row(account, payment_accounts, but=("created_at",), provider=account.provider.value)
+    return to_row(
+        account,
+        payment_accounts,
+        but=("created_at", "invoice_fallback_at"),
+        provider=account.provider.value,
+    )
 
 
 def _to_account(row: Mapping[Any, Any]) -> PaymentAccount:

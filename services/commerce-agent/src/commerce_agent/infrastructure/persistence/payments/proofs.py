@@ -16,6 +16,7 @@ from commerce_agent.application.queries.payment_checks import (
     UnmatchedOverview,
     UnpaidCounts,
 )
+from commerce_agent.application.tasks import MEDIA_TASK
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payments.proof import (
     PaymentProof,
@@ -56,6 +57,17 @@ _UNFILED = text(
     LIMIT 1
     """
 )
+_DOWNLOADING = text(
+    """
+    SELECT 1 FROM conversations c
+    JOIN messages m ON m.tenant_id = c.tenant_id AND m.conversation_id = c.id
+    WHERE c.tenant_id = :tenant AND c.customer_id = :customer
+      AND m.direction = 'in' AND m.content_type IN ('image', 'document')
+      AND m.id = ANY(ARRAY(SELECT CAST(key AS uuid) FROM queue_messages
+                           WHERE tenant_id = :tenant AND kind = :download))
+    LIMIT 1
+    """
+).bindparams(download=MEDIA_TASK)
 _MAX_ORDERS = 20
 
 
@@ -89,6 +101,10 @@ class SqlPaymentProofStore(TenantStore):
             .limit(_MAX_ORDERS)
         )
         return list(await self._connection.scalars(query))
+
+    async def is_downloading(self, customer_id: CustomerId) -> bool:
+        values = {"tenant": self._tenant_id, "customer": customer_id}
+        return await self._connection.scalar(_DOWNLOADING, values) is not None
 
     async def has_unfiled(self, customer_id: CustomerId, *, since: datetime) -> bool:
         values = {"tenant": self._tenant_id, "customer": customer_id, "since": since}

@@ -33,6 +33,8 @@ payment_accounts = Table(
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("is_default", Boolean, nullable=False, server_default=text("false")),
     Column("uses_invoices", Boolean, nullable=False, server_default=text("false")),
+    Column("has_invoice_fallback", Boolean, nullable=False, server_default=text("true")),
+    timestamp_column("invoice_fallback_at"),
     Column("simulated_only", Boolean, nullable=False, server_default=text("false")),
     Column("fee", BigInteger, nullable=False, server_default="0"),
     Column("fee_basis_points", Integer, nullable=False, server_default="0"),

@@ -39,7 +39,7 @@ class QuotedMessage:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReadingState:
-    """How many chats are still to be read, and the stored facts that stop readings."""
+    """The number of chats still to be read, and the stored facts that stop readings."""
 
     unread_chats: int
     has_mode: bool
@@ -52,7 +52,7 @@ class ReadingState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProposalRecord:
-    """What staff did with proposed orders and payments."""
+    """Counts of staff's decisions on proposed orders and payments."""
 
     accepted: int = 0
     edited: int = 0

@@ -102,7 +102,7 @@ _CHATS = f"""
             FROM orders o, LATERAL (SELECT a.day = CAST(
                 coalesce(o.confirmed_at, o.created_at) AT TIME ZONE :zone AS date) AS is_of_day) d
             WHERE o.tenant_id = :tenant AND o.customer_id = a.customer_id AND NOT o.is_test
-              AND o.adjustments -> 'exchange_of' IS NULL
+              AND o.adjustments -> 'exchange_of' IS NULL AND NOT o.is_opening_balance
               AND o.created_at < a.asked_at + interval '25 hours'
               AND (is_of_day OR a.day = CAST(o.created_at AT TIME ZONE :zone AS date))
         ) o, LATERAL (VALUES

@@ -94,6 +94,7 @@ async def _read(uow: SqlUnitOfWork, conversation: Conversation) -> QuietChat | N
     theirs = (
         select(orders.c.status, orders.c.subtotal, orders.c.confirmed_at)
         .filter_by(tenant_id=tenant.id, customer_id=conversation.customer_id, is_test=False)
+        .filter_by(is_opening_balance=False)
         .where(func.coalesce(orders.c.confirmed_at, orders.c.updated_at) >= since)
         # An exchange, or an unfinished change of an order, is no new sale.
         .where(~orders.c.adjustments.has_key("exchange_of"))

@@ -39,6 +39,7 @@ _IS_WON_BACK = (
         _order.tenant_id == _lost.tenant_id,
         _order.customer_id == conversations.c.customer_id,
         ~_order.is_test,
+        ~_order.is_opening_balance,
         _order.confirmed_at >= _lost.at - CHAT_SPAN,
         or_(_order.created_at <= _lost.at + COMEBACK_TIME, _order.replaces.is_not(None)),
         or_(

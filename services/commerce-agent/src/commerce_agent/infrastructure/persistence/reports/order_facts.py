@@ -23,6 +23,7 @@ from commerce_agent.infrastructure.persistence.reports.return_facts import (
     OFF_BILLS,
     SHARES,
     SOLD_LINES,
+    steps_suffix,
 )
 from commerce_agent.infrastructure.persistence.reports.tables import sale_entries
 from shared.kernel.ids import TenantId
@@ -149,12 +150,13 @@ _BILLS = f"""
     FROM bills o, jsonb_to_recordset(o.write_offs) w (kind text, amount int8, at timestamptz)
     WHERE w.at <= coalesce(o.reversed_at, 'infinity')
     UNION ALL
-    SELECT o.id, o.at, f.metric, f.key::text, o.sign * f.value
+    SELECT o.id, o.at, f.metric, f.key, o.sign * f.value
     FROM bills o, LATERAL ({SOLD_LINES}) l,
-        LATERAL (VALUES ('product_units', l.product_id, l.quantity),
-                        ('product_sales', l.product_id, l.sales),
-                        ('variant_units', l.variant_id, l.quantity),
-                        ('variant_sales', l.variant_id, l.sales)
+        LATERAL (VALUES ('product_units', l.product_id || {steps_suffix("l.variant_id")},
+                         l.quantity),
+                        ('product_sales', l.product_id::text, l.sales),
+                        ('variant_units', l.variant_id::text, l.quantity),
+                        ('variant_sales', l.variant_id::text, l.sales)
         ) f (metric, key, value) WHERE l.variant_id IS NOT NULL
 """  # noqa: S608 - constants
 """The parts and the goods of bills. Only a voucher's discount has a label."""
@@ -202,11 +204,21 @@ _KEPT_DEPOSITS = """
 """What an order still holds when it is cancelled. A later refund is a line of its own. A fee that
 was withheld from the deposit is an expense, so it is income too, unless the shop bears it."""
 
+_OPENING_BALANCES = """
+    SELECT m.id, m.at, f.metric, m.currency, m.amount
+    FROM moves m, (VALUES ('unapplied'), ('opening_balances')) f (metric)
+    WHERE m.id IN (SELECT id FROM sold WHERE is_opening_balance)
+      AND (f.metric = 'unapplied' OR m.metric <> 'unapplied')
+"""
+"""The only figures of an opening balance. Its money pays no sale, so it is a part of the unapplied
+money, with which the revenue adds up to the cash book."""
+
 ORDER_FIGURES: Final = f"""
     sold AS MATERIALIZED (
         SELECT o.* FROM changed, LATERAL (
             SELECT id, currency, total, confirmed_at, subtotal, charges, included_charges, refunds,
                    write_offs, earlier_bills, adjustments -> 'exchange_of' IS NULL AS is_sale,
+                   is_opening_balance,
                    is_reversed, fulfilment_status IN ('shipped', 'delivered') AS has_left,
                    (SELECT coalesce(books_since, '-infinity') FROM tenants
                     WHERE id = :tenant) AS books_since,
@@ -237,8 +249,10 @@ ORDER_FIGURES: Final = f"""
         UNION ALL {_KEPT_DEPOSITS}
     ), order_figures AS (
         SELECT * FROM all_figures
-        WHERE metric NOT IN ('orders_placed', 'orders_paid', 'method_orders')
-           OR id IN (SELECT id FROM sold WHERE is_sale)
+        WHERE id NOT IN (SELECT id FROM sold WHERE is_opening_balance)
+          AND (metric NOT IN ('orders_placed', 'orders_paid', 'method_orders')
+               OR id IN (SELECT id FROM sold WHERE is_sale))
+        UNION ALL {_OPENING_BALANCES}
     )
 """  # noqa: S608 - constants
 """Common table expressions that follow ``changed (id)`` and end in ``order_figures``."""

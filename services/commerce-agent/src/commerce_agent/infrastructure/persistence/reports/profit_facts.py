@@ -145,7 +145,7 @@ UNPAID_SALES: Final = f"""
             WHEN paid > 0 AND EXISTS (
                 SELECT FROM sale_entries WHERE tenant_id = :tenant AND order_id = orders.id
                   AND kind = 'completed' OFFSET 0) THEN 'paid_before' END AS stage
-        FROM orders WHERE tenant_id = :tenant AND NOT is_test
+        FROM orders WHERE tenant_id = :tenant AND NOT is_test AND NOT is_opening_balance
           AND (is_on_credit OR awaits_cash OR awaits_remittance) OFFSET 0
     ) o, LATERAL (
         SELECT coalesce(sum(amount), 0)

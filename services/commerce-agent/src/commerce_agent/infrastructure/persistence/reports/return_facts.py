@@ -10,6 +10,18 @@ from typing import Final
 
 from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT
 
+
+def steps_suffix(variant_id: str) -> str:
+    """Return SQL for the end of a key whose values count steps, such as ``/20``, or else empty.
+
+    Variants with different steps thus have separate totals, which a read turns into whole units.
+    """
+    return f"""coalesce((
+        SELECT '/' || steps_per_unit FROM variants
+        WHERE tenant_id = :tenant AND id = CAST({variant_id} AS uuid) AND steps_per_unit > 1), '')
+    """  # noqa: S608 - constants
+
+
 LINES: Final = """
     SELECT position, product_id, variant_id, quantity, unit_price, cost, net FROM order_lines
     WHERE tenant_id = :tenant AND order_id = o.id AND o.lines IS NULL
@@ -114,11 +126,12 @@ GOODS_BACK: Final = f"""
         SELECT greatest(b.units, b.arrived),
                round(b.sales + greatest(b.arrived - b.units, 0) * v.unit_price)
     ) back (units, sales), LATERAL (
-        VALUES ('product_units', v.product_id::text, -back.units),
+        VALUES ('product_units', v.product_id || {steps_suffix("v.variant_id")}, -back.units),
                ('product_sales', v.product_id::text, -back.sales),
                ('variant_units', v.variant_id::text, -back.units),
                ('variant_sales', v.variant_id::text, -back.sales),
-               ('units_back', v.product_id::text, greatest(back.units - b.earlier, 0))
+               ('units_back', v.product_id || {steps_suffix("v.variant_id")},
+                greatest(back.units - b.earlier, 0))
     ) f (metric, key, total)
 """  # noqa: S608 - constants
 """Running totals of the units of ``o`` that are no longer sold: those in entries or those that
@@ -127,7 +140,8 @@ arrived, whichever are more, so that a return and its refund count once. A refun
 
 RETURN_FIGURES: Final = f"""
     return_figures AS (
-        SELECT o.id, r.received_at AS at, f.metric, f.key, l.quantity AS value
+        SELECT o.id, r.received_at AS at, f.metric, f.key || {steps_suffix("l.variant_id")} AS key,
+               l.quantity AS value
         FROM sold o, LATERAL (
             SELECT received_at, lines FROM returns
             WHERE tenant_id = :tenant AND order_id = o.id AND received_at IS NOT NULL OFFSET 0
@@ -138,11 +152,13 @@ RETURN_FIGURES: Final = f"""
                         ('return_reasons', l.reason)) f (metric, key)
         WHERE l.product_id <> '{CUSTOM_PRODUCT}' OR f.metric = 'return_reasons'
         UNION ALL
-        SELECT o.id, o.at, 'units_back', l.product_id, -o.sign * l.quantity
+        SELECT o.id, o.at, 'units_back', l.product_id || {steps_suffix("l.variant_id")},
+               -o.sign * l.quantity
         FROM bills o JOIN sold USING (id), LATERAL (
             SELECT lines FROM returns WHERE tenant_id = :tenant AND replacement_id = o.id
               AND NOT sold.is_sale AND o.confirmed_at >= o.books_since OFFSET 0
-        ) r, jsonb_to_recordset(r.lines) l (product_id text, quantity int8, wanted jsonb)
+        ) r, jsonb_to_recordset(r.lines)
+            l (product_id text, variant_id text, quantity int8, wanted jsonb)
         WHERE l.wanted ->> 'product_id' = l.product_id
     )
 """  # noqa: S608 - constants

@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections.abc import Mapping, Sequence
 from datetime import UTC, date, datetime, timedelta
+from decimal import Decimal
 from typing import Any, Final
 from uuid import UUID
 
@@ -22,6 +23,7 @@ from commerce_agent.application.ports.reports import (
 )
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.domain.entities.expense import ExpenseCategory
+from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.reports.period import Period, next_month
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
@@ -134,21 +136,34 @@ _BY_KEY = text(
     GROUP BY key HAVING sum(value) <> 0 ORDER BY value DESC, key LIMIT :limit
     """  # noqa: S608 - constants
 )
+_UNITS_BY_KEY = text(
+    f"""
+    SELECT key, sum(value * ({MAX_STEPS} / steps))::bigint AS value FROM (
+        SELECT split_part(key, '/', 1) AS key, sum(value)::bigint AS value,
+               coalesce(nullif(split_part(key, '/', 2), '')::int, 1) AS steps
+        FROM {_TOTALS_OF_PERIOD.format(metric=":metric")}
+        WHERE CAST(:keys AS text[]) IS NULL
+           OR split_part(key, '/', 1) IN (SELECT unnest(CAST(:keys AS text[])))
+        GROUP BY t.key HAVING sum(value) <> 0) stepped
+    GROUP BY key ORDER BY value DESC, key LIMIT :limit
+    """  # noqa: S608 - constants
+)
+"""In the smallest steps that a unit can have. A stored key may end in a `steps_suffix`."""
 _BY_AXIS = text(
     f"""
     WITH sold AS (
-        SELECT key::uuid AS id, sum(value) FILTER (WHERE metric = 'variant_units') AS units,
+        SELECT key::uuid AS id, sum(value) FILTER (WHERE metric = 'variant_units') AS steps,
                coalesce(sum(value) FILTER (WHERE metric = 'variant_sales'), 0) AS sales
         FROM (VALUES ('variant_units'), ('variant_sales')) wanted (name),
              {_TOTALS_OF_PERIOD.format(metric="wanted.name")}
         GROUP BY key
     ), summed AS (
         SELECT min(min(a.key)) OVER axis AS axis, min(a.value) AS value,
-               sum(units)::bigint AS units, sum(sales)::bigint AS sales,
+               sum(units) AS units, sum(sales)::bigint AS sales,
                sum(sum(units)) OVER axis AS of_axis,
                row_number() OVER (axis ORDER BY sum(units) DESC, lower(a.value)) AS place
         FROM sold, LATERAL (
-            SELECT v.attributes, p.axes FROM variants v
+            SELECT v.attributes, p.axes, sold.steps / v.steps_per_unit AS units FROM variants v
             JOIN products p ON p.tenant_id = v.tenant_id AND p.id = v.product_id
             WHERE v.tenant_id = :tenant AND v.id = sold.id OFFSET 0
         ) v, jsonb_each_text(v.attributes) a
@@ -307,6 +322,20 @@ class SqlReportTotals(SqlQueries):
         }
         async with Transaction(self._database, tenant_id) as tx:
             return {row.key: row.value for row in await tx.connection.execute(_BY_KEY, values)}
+
+    async def units_by_key(
+        self,
+        tenant_id: TenantId,
+        metric: Metric,
+        period: Period,
+        *,
+        limit: int,
+        keys: Sequence[str] | None = None,
+    ) -> dict[str, Decimal]:
+        values = {"tenant": tenant_id, "metric": metric, "keys": keys, "limit": limit}
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = await tx.connection.execute(_UNITS_BY_KEY, _parts(period) | values)
+        return {key: Decimal(value) / MAX_STEPS for key, value in rows if value}
 
     async def by_axis(
         self, tenant_id: TenantId, period: Period, *, limit: int

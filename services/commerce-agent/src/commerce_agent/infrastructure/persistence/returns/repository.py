@@ -22,6 +22,7 @@ from commerce_agent.domain.entities.order_return import (
     WantedItem,
 )
 from commerce_agent.domain.events.order_events import OrderDelivered, OrderShipped
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId
 from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
@@ -32,6 +33,7 @@ from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import domain_events
 
+_WANTED: TypeAdapter[WantedItem | None] = TypeAdapter(WantedItem | None)
 _TERMS: Final = TypeAdapter[ExchangeTerms | None](ExchangeTerms | None)
 
 
@@ -90,11 +92,19 @@ def _to_row(order_return: Return) -> Row:
         order_return,
         returns,
         status=order_return.status.value,
-        lines=orjson.loads(orjson.dumps(order_return.lines, default=str)),
+        lines=[_line_row(line) for line in order_return.lines],
         photo_ids=list(order_return.photo_ids),
         amounts=_amounts_row(order_return.amounts) if order_return.amounts else None,
         terms=_TERMS.dump_python(order_return.terms, mode="json", exclude_defaults=True),
     )
+
+
+def _line_row(line: ReturnLine) -> Row:
+    """Leave out an empty ``unit`` and ``pack``. Release 0.5.0 fails on the key ``pack``."""
+    row: Row = orjson.loads(orjson.dumps(line, default=str))
+    if line.unit == NO_UNIT:
+        del row["unit"]
+    return row | {"wanted": _WANTED.dump_python(line.wanted, mode="json", exclude_defaults=True)}
 
 
 def _amounts_row(amounts: ReturnAmounts) -> Row:
@@ -115,9 +125,10 @@ def to_return(row: Mapping[Any, Any]) -> Return:
 
 
 def _to_line(row: Row) -> ReturnLine:
-    wanted = row["wanted"] and WantedItem(**_with_ids(row["wanted"]))
+    wanted = _WANTED.validate_python(row["wanted"])
+    unit = Unit(**row.get("unit", {}))
     row = {"priced_by": ""} | row  # release 0.3.0 did not store it
-    return from_row(ReturnLine, row, reason=ReturnReason(row["reason"]), wanted=wanted)
+    return from_row(ReturnLine, row, reason=ReturnReason(row["reason"]), wanted=wanted, unit=unit)
 
 
 def _with_ids(row: Row) -> Row:

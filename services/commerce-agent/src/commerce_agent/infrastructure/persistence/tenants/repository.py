@@ -178,7 +178,9 @@ def _selling_row(rules: SellingRules) -> Row:
         "remind_minutes": rules.remind_before / timedelta(minutes=1),
         "quiet_hours": [rules.quiet_hours.begins.isoformat(), rules.quiet_hours.ends.isoformat()],
         "vip": {"orders": rules.vip.orders, "spent": rules.vip.spent},
-    } | ({} if rules.low_stock_at is None else {"low_stock_at": rules.low_stock_at})
+        **({} if rules.low_stock_at is None else {"low_stock_at": rules.low_stock_at}),
+        **({} if rules.counts_stock is None else {"counts_stock": rules.counts_stock}),
+    }
 
 
 def to_selling(stored: Mapping[str, Any]) -> SellingRules:
@@ -194,6 +196,7 @@ def to_selling(stored: Mapping[str, Any]) -> SellingRules:
         most_per_line=stored["most_per_line"],
         most_holds=stored["most_holds"],
         low_stock_at=stored.get("low_stock_at"),
+        counts_stock=stored.get("counts_stock"),
         shipping=ShippingRule(
             flat_fee=shipping["flat_fee"],
             tiers=tuple(DistanceTier(*tier) for tier in shipping["tiers"]),

@@ -13,8 +13,12 @@ from commerce_agent.application.ports.turns.small_catalogue import (
     ListedVariant,
 )
 from commerce_agent.domain.value_objects.catalogue.prices import SalePrice, VariantPrices, offer
+from commerce_agent.domain.value_objects.catalogue.stock import StockMode
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.catalogue.sales import SALE_LASTS
+from commerce_agent.infrastructure.persistence.catalogue.sellable import sellable_sql
+from commerce_agent.infrastructure.persistence.catalogue.values import pack_unit_sql, to_pack_unit
 from shared.kernel.money import Money
 
 
@@ -33,7 +37,8 @@ def catalogue_sql(max_variants: int) -> str:
     SELECT CAST(json_agg(json_build_array(
         product_id, id, product, name, price, currency,
         CASE WHEN {SALE_LASTS} THEN sale_price END, sale_last_day,
-        CASE WHEN track_stock THEN on_hand - reserved END, has_terms
+        {sellable_sql("listed")}, has_terms,
+        unit, steps_per_unit, track_stock, not_counted, pack_count, {pack_unit_sql("listed")}
     ) ORDER BY category, product, product_id, position) AS text)
     FROM listed WHERE (SELECT count(*) FROM listed) <= {max_variants}
 """  # noqa: S608 - constants
@@ -49,7 +54,8 @@ def to_catalogue(stored: str | None) -> tuple[ListedVariant, ...]:
 
 
 def _to_variant(row: Sequence[Any]) -> ListedVariant:
-    product_id, variant_id, product, name, price, currency, reduced, last_day, stock, terms = row
+    product_id, variant_id, product, name, price, currency, reduced, last_day, *rest = row
+    stock, terms, unit, steps, track_stock, not_counted, pack_count, pack_unit = rest
     sale = None
     if reduced is not None:
         sale = SalePrice(price=Money(reduced, currency), last_day=date.fromisoformat(last_day))
@@ -61,4 +67,8 @@ def _to_variant(row: Sequence[Any]) -> ListedVariant:
         price=offer(VariantPrices(price=Money(price, currency), sale=sale)).price,
         stock=stock,
         has_terms=terms,
+        unit=Unit(unit, steps),
+        stock_mode=StockMode.of(track_stock=track_stock, not_counted=not_counted),
+        pack_count=pack_count or 0,
+        pack_unit=to_pack_unit(pack_unit),
     )

@@ -15,6 +15,7 @@ from sqlalchemy import (
     Grouping,
     Select,
     Text,
+    all_,
     case,
     cast,
     exists,
@@ -49,7 +50,10 @@ from commerce_agent.domain.value_objects.ticket_status import (
     TicketPriority,
     TicketStatus,
 )
-from commerce_agent.infrastructure.persistence.bank_lines.candidates import is_suggested_order
+from commerce_agent.infrastructure.persistence.bank_lines.candidates import (
+    is_customers_sum,
+    is_suggested_order,
+)
 from commerce_agent.infrastructure.persistence.bank_lines.tables import IS_FRESH_CREDIT, bank_lines
 from commerce_agent.infrastructure.persistence.conversations.trial import (
     TEST_CHANNELS,
@@ -148,8 +152,8 @@ MODEL_FAILURES: Final = WorkKind(
     items=_chats(
         f"{AWAITS_REPLY} AND trouble IS NOT NULL AND NOT {_HAS_DEAL}",
         _WAITS_SINCE,
-        # A chat is paused while the model is a health problem, which has its own alert.
-        case((conversations.c.owner == Owner.PAUSED, Alerts.NONE.sql), else_=Alerts.OVERDUE.sql),
+        # Until it is handed over, the chat is part of a health problem, which has its own alert.
+        case((conversations.c.owner == Owner.PERSON, Alerts.OVERDUE.sql), else_=Alerts.NONE.sql),
     ),
     english=Wording("The AI could not answer", "These customers are waiting for your reply."),
     indonesian=Wording("AI tidak bisa menjawab", "Pelanggan ini sedang menunggu balasan Anda."),
@@ -315,6 +319,19 @@ PROOFS: Final = WorkKind(
 _IS_PROOF_OF_LINE: Final = orders.c.proof_at.is_not(None) & (
     orders.c.due_now == bank_lines.c.whole_amount
 )
+_HAS_NEW_ORDER: Final = (
+    exists()
+    .where(
+        is_suggested_order(),
+        orders.c.due_now == bank_lines.c.whole_amount,
+        orders.c.confirmed_at.between(
+            bank_lines.c.private_at, bank_lines.c.paid_at + timedelta(days=1)
+        ),
+        orders.c.id != all_(bank_lines.c.rejected_ids),
+    )
+    .correlate(bank_lines)
+)
+"""Only the clearest reason for a private line's return is worth an alert."""
 
 TRANSFERS: Final = WorkKind(
     name="transfers",
@@ -325,7 +342,8 @@ TRANSFERS: Final = WorkKind(
         bank_lines.c.origin.is_(None),
         ~bank_lines.c.is_held,
         ~bank_lines.c.awaits_match,
-        exists().where(is_suggested_order()).correlate(bank_lines),
+        bank_lines.c.private_at.is_(None) | _HAS_NEW_ORDER,
+        exists().where(is_suggested_order()).correlate(bank_lines) | is_customers_sum(TENANT),
         ~exists().where(is_suggested_order(), _IS_PROOF_OF_LINE).correlate(bank_lines),
         opened_at=bank_lines.c.created_at,
         is_test=false(),

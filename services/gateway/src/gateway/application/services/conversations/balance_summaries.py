@@ -10,7 +10,11 @@ from commerce_agent.application.queries.conversation_queries import Conversation
 from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
 from commerce_agent.application.queries.order_queries import OrderOverviews
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
-from commerce_agent.application.queries.receivables import Receivable, ReceivableQueries
+from commerce_agent.application.queries.receivables import (
+    Receivable,
+    ReceivableQueries,
+    receivables_of,
+)
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
@@ -81,7 +85,7 @@ class BalanceSummaries:
 
     async def balance(self, tenant_id: TenantId, customer: CustomerRow) -> CustomerBalance:
         """Return the customer's receivables, less what they have paid to a courier."""
-        rows = await self._receivables(tenant_id, customer.id)
+        rows = await receivables_of(self.receivables, tenant_id, customer.id)
         overviews = await self.orders.get_many(tenant_id, [row.order_id for row in rows])
         orders = [_owed_order(row, overviews[row.order_id].order) for row in rows]
 
@@ -166,18 +170,6 @@ class BalanceSummaries:
         )
         return chat_id
 
-    async def _receivables(self, tenant_id: TenantId, customer_id: CustomerId) -> list[Receivable]:
-        rows: list[Receivable] = []
-        cursor = None
-        while True:
-            owed = await self.receivables.list(
-                tenant_id, customer_id=customer_id, limit=MAX_PAGE_SIZE, cursor=cursor
-            )
-            rows += owed.page.data
-            cursor = owed.page.next_cursor
-            if cursor is None:
-                return rows
-
     async def _channel_for_first_message(
         self, tenant_id: TenantId, customer: CustomerRow
     ) -> ChannelId:
@@ -203,4 +195,5 @@ def _owed_order(row: Receivable, order: Order) -> OwedOrder:
         due_at=row.due_at,
         is_overdue=row.is_overdue,
         has_waiting_proof=order.proof_at is not None,
+        is_opening_balance=order.is_opening_balance,
     )

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from commerce_agent.application.agent_tools.products.price_list import shown_variant
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import (
     ConversationQueries,
@@ -114,8 +115,8 @@ class Outreach:
         if self.price_lists is not None:
             offered = await self.price_lists.priced_for(tenant_id, chat.customer_id, offered)
         [product] = offered
-        variants = [(v.name, v.offer().price, v.in_stock) for v in product.variants]
         language, _ = await self._language_and_timezone(tenant_id, chat)
+        variants = [shown_variant(variant, language) for variant in product.variants]
         text = product_text(product.name, product.description, variants, language)
         image = first_image(tenant_id, product.images)
         return await self._send(tenant_id, chat.id, text, sender, image=image)

@@ -8,6 +8,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, ValidationError
 
+from commerce_agent.application.agent_tools.prices import offered_price
 from commerce_agent.application.queries.conversation_queries import MessageRow, ReplyNotFound
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
@@ -172,7 +173,7 @@ class ReplyCorrections:
         results = [await catalogue.search(shop.id, query) for query in (text, *asked) if query]
         products = {product.name: product for result in results for product in result.products}
         variants = [
-            ProductFact(product.name, variant.name, variant.offer().price.amount)
+            ProductFact(product.name, variant.name, offered_price(variant))
             for product in products.values()
             for variant in product.variants
         ]

@@ -2,23 +2,31 @@
 
 import re
 import zlib
-from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 from typing import Final, NamedTuple, TypeAlias
 from uuid import UUID
 
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
+from commerce_agent.domain.entities.orders.line import OrderLine, with_price
+from commerce_agent.domain.services.catalogue.line_prices import Quantities
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, choose_options
-from commerce_agent.domain.services.customer_texts.storefront import item_name, option_name
+from commerce_agent.domain.services.customer_texts.storefront import (
+    item_name,
+    option_line,
+    option_name,
+    with_quantity,
+)
+from commerce_agent.domain.services.orders.terms import is_below_minimum
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.cart import MAX_CART_ITEMS, CartItem
 from shared.kernel.errors import Invalid
-from shared.kernel.money import Money
 
 _MAX_COOKIE_LENGTH: Final = 3800
-_ENTRY: Final = re.compile(r"([0-9a-f]{32})\.([0-9a-f]{32})((?:\.[0-9a-f]{8})*):([1-9][0-9]{0,5})")
+_ENTRY: Final = re.compile(
+    r"([0-9a-f]{32})\.([0-9a-f]{32})((?:\.[0-9a-f]{8}(?:x[0-9]{1,2})?)*)([:~])([1-9][0-9]{0,8})"
+)
 
 
 class BasketFull(Invalid):
@@ -32,92 +40,115 @@ class Pick(NamedTuple):
     product_id: ProductId
     variant_id: VariantId
     options: tuple[str, ...] = ()
+    is_divisible: bool = False
+    """Marked with ``~`` in the cookie, so that the page's script counts it as one item."""
 
     @property
     def key(self) -> str:
         return ".".join((self.product_id.hex, self.variant_id.hex, *self.options))
 
+    @property
+    def option_counts(self) -> dict[str, int]:
+        parts = (code.partition("x") for code in self.options)
+        return {code: int(count or 1) for code, _, count in parts}
+
 
 Basket: TypeAlias = dict[Pick, int]
+"""The quantity of each pick, in steps."""
 
 
-def option_code(group: str, choice: str) -> str:
+def option_code(group: str, choice: str, count: int = 1) -> str:
     """Return a short name of a choice that does not depend on its position."""
-    return f"{zlib.crc32(option_name(group, choice).encode()):08x}"
+    code = f"{zlib.crc32(option_name(group, choice).encode()):08x}"
+    return code if count == 1 else f"{code}x{count}"
 
 
 def read_cookie(cookie: str) -> Basket:
-    entries = filter(None, map(_ENTRY.fullmatch, cookie.split("|")[:MAX_CART_ITEMS]))
-    return {
-        Pick(
-            ProductId(UUID(each[1])), VariantId(UUID(each[2])), tuple(each[3].split(".")[1:])
-        ): int(each[4])
-        for each in entries
-    }
+    basket = {}
+    for entry in filter(None, map(_ENTRY.fullmatch, cookie.split("|")[:MAX_CART_ITEMS])):
+        product_id, variant_id, codes, mark, steps = entry.groups()
+        options = tuple(codes.split(".")[1:])
+        pick = Pick(ProductId(UUID(product_id)), VariantId(UUID(variant_id)), options, mark == "~")
+        basket[pick] = int(steps)
+    return basket
 
 
 def write_cookie(basket: Basket) -> str:
     """Raises `BasketFull`."""
-    cookie = "|".join(f"{pick.key}:{quantity}" for pick, quantity in basket.items() if quantity)
+    cookie = "|".join(
+        f"{pick.key}{'~' if pick.is_divisible else ':'}{steps}"
+        for pick, steps in basket.items()
+        if steps
+    )
     if len(cookie) > _MAX_COOKIE_LENGTH or len(basket) > MAX_CART_ITEMS:
         raise BasketFull
     return cookie
 
 
-def options_of(product: ProductRow, codes: Iterable[str]) -> tuple[ChosenOption, ...]:
-    """Resolve option codes. Raises as `choose_options`."""
+def options_of(
+    product: ProductRow, counts: Mapping[str, int], steps: int = 1
+) -> tuple[ChosenOption, ...]:
+    """Resolve option codes with their counts. Raises as `choose_options`."""
     offered = {
         option_code(group.name, choice.name): OptionRequest(choice.name, group.name)
         for group in product.option_groups
         for choice in group.available
     }
-    requests = [offered.get(code, OptionRequest(code, code)) for code in codes]
-    return choose_options(product.option_groups, requests)
+    requests = (
+        replace(offered.get(code, OptionRequest(code, code)), count=count)
+        for code, count in counts.items()
+    )
+    return choose_options(product.option_groups, requests, steps=steps)
 
 
 @dataclass(frozen=True, slots=True)
 class BasketLine:
     pick: Pick
-    quantity: int
     product: ProductRow
     variant: VariantRow
-    options: tuple[ChosenOption, ...]
-    product_units: int
-    """The units of all of the product's variants that can be ordered."""
+    priced: OrderLine
+    """The line that an order would have."""
+    is_below_minimum: bool
 
     @property
-    def unit_price(self) -> Money:
-        price = self.variant.offer(self.product_units).price
-        return sum((each.surcharge for each in self.options), price)
+    def option_lines(self) -> tuple[str, ...]:
+        return tuple(map(option_line, self.priced.options))
 
-    @property
-    def total(self) -> Money:
-        return self.unit_price * self.quantity
-
-    @property
-    def is_below_minimum(self) -> bool:
-        return self.variant.in_stock and self.product_units < self.product.min_quantity
-
-    @property
-    def item(self) -> CartItem:
-        return CartItem(
-            sku=self.variant.sku,
-            name=item_name(self.product.name, self.variant.name),
-            quantity=self.quantity,
-            options=tuple(option_name(each.group, each.choice) for each in self.options),
-        )
+    def item(self, language: str) -> CartItem:
+        item = CartItem(sku=self.priced.sku, name=self.priced.name, options=self.option_lines)
+        return with_quantity(item, self.priced.quantity, self.variant.unit, language)
 
 
 def basket_lines(basket: Mapping[Pick, int], products: Sequence[ProductRow]) -> list[BasketLine]:
     """Price a basket from the catalogue, without the picks that are no longer offered."""
     variants = {(p.id, v.id): (p, v) for p in products for v in p.variants}
     found = []
-    units: Counter[ProductId] = Counter()
-    for pick, quantity in basket.items():
+    for pick, steps in basket.items():
         try:
             product, variant = variants[pick.product_id, pick.variant_id]
-            found.append((pick, quantity, product, variant, options_of(product, pick.options)))
+            options = options_of(product, pick.option_counts, variant.unit.steps)
         except (KeyError, Invalid):
             continue
-        units[product.id] += quantity if variant.in_stock else 0
-    return [BasketLine(*each, units[each[0].product_id]) for each in found]
+        found.append((pick, product, variant, options, _plain_line(product, variant, steps)))
+
+    available = [line for _, _, variant, _, line in found if variant.in_stock]
+    quantities = Quantities.of(available)
+    lines = []
+    for pick, product, variant, options, line in found:
+        priced = with_price(line, variant.offer(quantities.for_line(line)).price, options)
+        is_too_few = variant.in_stock and is_below_minimum(available, product)
+        lines.append(BasketLine(pick, product, variant, priced, is_too_few))
+    return lines
+
+
+def _plain_line(product: ProductRow, variant: VariantRow, steps: int) -> OrderLine:
+    return OrderLine(
+        variant_id=variant.id,
+        product_id=product.id,
+        sku=variant.sku,
+        name=item_name(product.name, variant.name),
+        unit_price=variant.price,
+        quantity=steps,
+        unit=variant.unit,
+        pack=variant.pack,
+    )

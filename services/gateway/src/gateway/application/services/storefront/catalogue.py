@@ -47,11 +47,6 @@ class Storefront:
         """Part of the cache keys of products, so that no sale is shown after its last day."""
         return utc_now().astimezone(ZoneInfo(self.tenant.timezone)).date()
 
-    def max_units(self, product: ProductRow) -> int:
-        """Return the most units of one variant that the chat's basket will take."""
-        steps = (step for variant in product.variants for step in variant.quantity_prices)
-        return self.tenant.selling.max_units(product.min_quantity, steps)
-
 
 class Selection(NamedTuple):
     query: str = ""

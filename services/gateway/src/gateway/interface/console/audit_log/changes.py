@@ -11,14 +11,25 @@ from babel.dates import get_day_names
 from babel.units import format_unit
 
 from commerce_agent.application.services.reports.figures import Dollars
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.reports.cost_rates import USD, CostRates
 from gateway.domain.entities.audit_entry import AuditEntry
 from gateway.interface.console.audit_log.labels import FIELDS, VALUES
 from gateway.interface.console.settings.notifications import LABELS
 from gateway.interface.formatting.placeholders import with_labels
 from gateway.interface.formatting.reports import figure
-from gateway.interface.formatting.values import date_text, money, money_in, number, price, words
+from gateway.interface.formatting.values import (
+    date_text,
+    money,
+    money_in,
+    number,
+    price,
+    quantity,
+    unit_price,
+    words,
+)
 from gateway.interface.i18n.translations import _, current_language
+from shared.kernel.money import Money
 
 _MONEY_FIELDS: Final = frozenset(
     {"price", "amount", "amount_off", "max_discount", "min_spend", "shipping_fee", "limit"}
@@ -55,7 +66,8 @@ def change_lines(
     entry: AuditEntry, currency: str, zone: ZoneInfo, rates: CostRates | None = None
 ) -> list[ChangeLine]:
     """List what changed. For something added or deleted, only the values that were recorded."""
-    values = _Formatter(entry.details.get("currency", currency), zone, rates)
+    unit = Unit(**entry.details.get("unit", {}))
+    values = _Formatter(entry.details.get("currency", currency), zone, rates, unit)
     lines = []
     for change in entry.changes:
         is_work = change.field == "preset" and entry.kind == "member"  # a model has a preset too
@@ -91,6 +103,8 @@ class _Formatter:
     currency: str
     zone: ZoneInfo
     rates: CostRates | None
+    unit: Unit = NO_UNIT
+    """The unit of the variant whose prices are formatted."""
 
     def format(self, name: str, value: Any) -> str:
         match value:
@@ -102,6 +116,10 @@ class _Formatter:
                 return self._number(name, value)
             case {"amount": int(amount), "currency": str(currency)}:
                 return money_in(amount, currency)
+            case {"label": str(label), "quantity": int(steps), "unit": dict(fields)}:
+                unit = Unit(**fields)
+                whole_price = self._part("price", value["price"]) + unit.per
+                return f"{quantity(steps, unit)} × {label}, {whole_price}"
             case dict():
                 keys = sorted(value, key=lambda key: key != "name")
                 return ", ".join(self._part(key, value[key]) for key in keys if value[key])
@@ -111,6 +129,8 @@ class _Formatter:
                 return f"{number(kilometres)} km: {money_in(fee, self.currency)}"
             case [str(begins), str(ends)] if name == "quiet_hours":
                 return f"{begins[:5]}–{ends[:5]}"
+            case [str(sku), int(count), str(unit), int(steps)] if name == "pack":
+                return f"{Unit(unit, steps).format(count, current_language.get())} × {sku}"
             case list() if name == "product_ids":
                 return number(len(value))
             case list():
@@ -125,7 +145,7 @@ class _Formatter:
 
     def _number(self, name: str, value: float) -> str:
         if name in _MONEY_FIELDS:
-            return money_in(int(value), self.currency)
+            return unit_price(Money(int(value), self.currency), self.unit)
         if name in _SECONDS_IN:
             return _duration(round(value * _SECONDS_IN[name]))
         if name == "cost_nanos_per_day" or name.endswith("_per_million"):

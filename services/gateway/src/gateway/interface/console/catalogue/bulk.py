@@ -2,20 +2,26 @@
 
 import re
 from enum import StrEnum
-from typing import Annotated, Any, Final, NamedTuple
+from math import lcm
+from typing import Annotated, Any, Final, Literal, NamedTuple
 
 from fastapi import Depends, Form, Response
 from pydantic import Field
 from starlette.datastructures import FormData
 
-from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.product_queries import ProductQueries, VariantRow
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.services.variants import VariantChange, VariantService
+from commerce_agent.domain.value_objects.catalogue.stock import StockMode
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import ProductId
-from commerce_agent.domain.value_objects.pricing import divide_half_up
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.catalogue.counts import counts_saved, shortfall_warnings
+from gateway.interface.console.catalogue.counts import (
+    counting_warning,
+    counts_saved,
+    shortfall_warnings,
+)
 from gateway.interface.console.catalogue.fields import count_in, first_filled, money_in, text_in
 from gateway.interface.console.catalogue.price_changes import (
     NewPrice,
@@ -25,13 +31,19 @@ from gateway.interface.console.catalogue.price_changes import (
     shortened,
     undo_of,
 )
-from gateway.interface.console.forms import FieldError, FormModel, Search, done, parse_money
+from gateway.interface.console.forms import (
+    FieldError,
+    FormModel,
+    Search,
+    done,
+    parse_step_price,
+)
 from gateway.interface.console.pricing.fields import parse_percent
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
-from gateway.interface.formatting.values import money
+from gateway.interface.formatting.values import quantity, unit_price
 from gateway.interface.i18n.translations import _
-from shared.kernel.money import Money
+from shared.kernel.money import Money, divide_half_up
 
 router = console_router("/console/products/bulk", Scope.STOCK_WRITE)
 
@@ -54,6 +66,16 @@ class PriceMode(StrEnum):
 class BulkForm(FormModel):
     product: list[ProductId] = Field(default=[], max_length=_PAGE_SIZE)
     mode: PriceMode = PriceMode.SET
+    stock_mode: StockMode | Literal[""] = ""
+
+    def new_stock_mode(self, variant: VariantRow) -> StockMode | None:
+        """Return the variant's mode if it changes. A pack follows its base."""
+        if variant.pack or self.stock_mode is variant.stock_mode:
+            return None
+        return self.stock_mode or None
+
+    def takes_count(self, variant: VariantRow) -> bool:
+        return not variant.pack and (self.stock_mode or variant.stock_mode) is StockMode.COUNTED
 
 
 class _Shown(NamedTuple):
@@ -62,27 +84,27 @@ class _Shown(NamedTuple):
     amount: int
     units: int
 
-    def price_warnings(self, name: str, stored: Money, entered: Money) -> list[str]:
+    def price_warnings(self, name: str, stored: Money, entered: Money, unit: Unit) -> list[str]:
         if stored.amount in (self.amount, entered.amount):
             return []
         warning = _(
             "The price of %(name)s has changed to %(stored)s meanwhile. Saving makes it %(new)s.",
             name=name,
-            stored=money(stored),
-            new=money(entered),
+            stored=unit_price(stored, unit),
+            new=unit_price(entered, unit),
         )
         return [warning]
 
-    def count_warnings(self, name: str, stored: int, count: int | None) -> list[str]:
+    def count_warnings(self, name: str, stored: int, count: int | None, unit: Unit) -> list[str]:
         if count is None or stored in (self.units, count):
             return []
         warning = _(
             "The stock of %(name)s has changed from %(shown)s to %(stored)s meanwhile."
             " Saving makes it %(count)s.",
             name=name,
-            shown=self.units,
-            stored=stored,
-            count=count,
+            shown=quantity(self.units, unit),
+            stored=quantity(stored, unit),
+            count=quantity(count, unit),
         )
         return [warning]
 
@@ -155,34 +177,42 @@ async def save_bulk(
         for variant in product.variants:
             name = f"{product.name} {variant.name}".strip()
             shelf = shelves[variant.id]
+            unit = variant.unit
+            stock_mode = form.new_stock_mode(variant)
             own = first_filled(fields, f"price-{variant.id}", f"price-{product.id}")
-            price = money_in(fields, own, currency) or price_for_all(
-                fields, form.mode, variant.price
+            price = money_in(fields, own, currency, unit) or price_for_all(
+                fields, form.mode, variant.price, unit
             )
             field = first_filled(fields, f"stock-{variant.id}", f"stock-{product.id}", "stock")
-            count = count_in(fields, field) if variant.track_stock else None
+            count = count_in(fields, field, unit) if form.takes_count(variant) else None
             has_counts |= count is not None
-            shortfalls += shortfall_warnings(name, shelf, count)
+            shortfalls += shortfall_warnings(name, shelf, count, unit)
             if seen := shown.get(str(variant.id)):
-                overwritten += seen.price_warnings(name, variant.price, price)
-                overwritten += seen.count_warnings(name, shelf.units, count)
+                overwritten += seen.price_warnings(name, variant.price, price, unit)
+                overwritten += seen.count_warnings(name, shelf.units, count, unit)
             if price != variant.price:
-                prices.append(NewPrice(name, price, variant.price, variant.sku))
-            if price != variant.price or count not in (None, shelf.units):
+                prices.append(NewPrice(name, price, variant.price, variant.sku, unit))
+            if stock_mode or price != variant.price or count not in (None, shelf.units):
                 new_price = None if price == variant.price else price
-                changes.append(VariantChange(sku=variant.sku, price=new_price, counted=count))
+                changes.append(
+                    VariantChange(
+                        sku=variant.sku, price=new_price, counted=count, stock_mode=stock_mode
+                    )
+                )
             if count and count != shelf.units and shelf.available_after(count):
                 still_on_sale.append(variant.sku)
     if not changes and has_counts:
         return done(_("The count matches the stock."))
     if not changes:
         raise FieldError("", _("Nothing would change. Tick a product and enter a price or stock."))
-    if prices:
+    if prices or form.stock_mode:
         view.require(Scope.PRODUCTS_WRITE)
     sentences = price_warnings(prices)
-    if first_filled(fields, "price", "stock"):
+    if form.stock_mode or first_filled(fields, "price", "stock"):
         extent = _("Variants that would change: %(count)s.", count=len(changes))
         sentences = [extent, *(sentences or examples_of(prices))]
+    if any(change.stock_mode and change.counted is None for change in changes):
+        sentences.append(counting_warning(counts=form.stock_mode is StockMode.COUNTED))
     await require_agreement(view, [*shortened(overwritten), *sentences, *shortened(shortfalls)])
     await variants.change_many(view.tenant_id, changes)
     message = _("Variants changed: %(count)s", count=len(changes))
@@ -191,15 +221,16 @@ async def save_bulk(
     return await counts_saved(view, stock_queries, still_on_sale, message)
 
 
-def price_for_all(fields: FormData, mode: PriceMode, old: Money) -> Money:
-    """Return what the price field for all products makes of a price."""
+def price_for_all(fields: FormData, mode: PriceMode, old: Money, unit: Unit = NO_UNIT) -> Money:
+    """Return what the price field for all products makes of a step's price."""
     if not (text := text_in(fields, "price")):
         return old
     if mode in (PriceMode.ADD_PERCENT, PriceMode.SUBTRACT_PERCENT):
-        step = _PERCENT_STEP.get(old.currency, 1)
-        amount = divide_half_up(parse_percent("price", text).of(old.amount), step) * step
+        rounding = lcm(_PERCENT_STEP.get(old.currency, 1), unit.steps)
+        change = parse_percent("price", text).of(unit.whole_price(old).amount)
+        amount = divide_half_up(change, rounding) * rounding // unit.steps
     else:
-        amount = parse_money("price", text, old.currency).amount
+        amount = parse_step_price("price", text, old.currency, unit).amount
     if mode is PriceMode.SET:
         return Money(amount, old.currency)
     if mode in (PriceMode.ADD, PriceMode.ADD_PERCENT):

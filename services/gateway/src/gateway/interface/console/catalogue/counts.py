@@ -6,12 +6,16 @@ from fastapi import Response
 
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.domain.value_objects.catalogue.stock import Shelf
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from gateway.interface.console.forms import done
 from gateway.interface.console.view import View
+from gateway.interface.formatting.values import quantity
 from gateway.interface.i18n.translations import _
 
 
-def shortfall_warnings(name: str, shelf: Shelf, count: int | None) -> list[str]:
+def shortfall_warnings(
+    name: str, shelf: Shelf, count: int | None, unit: Unit = NO_UNIT
+) -> list[str]:
     """Warn of a count that is lower than what orders hold."""
     if count is None or count >= shelf.held:
         return []
@@ -19,10 +23,17 @@ def shortfall_warnings(name: str, shelf: Shelf, count: int | None) -> list[str]:
         "You counted %(count)s of %(name)s, but orders hold %(held)s. It will be sold out."
         " Change those orders, then count again.",
         name=name,
-        count=count,
-        held=shelf.held,
+        count=quantity(count, unit),
+        held=quantity(shelf.held, unit),
     )
     return [warning]
+
+
+def counting_warning(*, counts: bool) -> str:
+    """Explain the effect of switching the counting of existing products on or off."""
+    if counts:
+        return _("Products keep their last count. Those at 0 are sold out until you count them.")
+    return _("Customers can then order any quantity, also of products that are sold out now.")
 
 
 async def counts_saved(

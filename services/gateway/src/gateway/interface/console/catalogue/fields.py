@@ -7,7 +7,14 @@ from starlette.datastructures import FormData, UploadFile
 from commerce_agent.domain.entities.product import MAX_IMAGES
 from commerce_agent.domain.services.imports.cells import read_grams
 from commerce_agent.domain.value_objects.catalogue.prices import MAX_QUANTITY_PRICES, QuantityPrice
-from gateway.interface.console.forms import FieldError, errors_on, parse_count, parse_money
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
+from gateway.interface.console.forms import (
+    FieldError,
+    errors_on,
+    parse_step_cost,
+    parse_step_price,
+    parse_steps,
+)
 from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
 from shared.kernel.money import Money
@@ -23,12 +30,25 @@ def first_filled(fields: FormData, *names: str) -> str | None:
     return next((name for name in names if text_in(fields, name)), None)
 
 
-def count_in(fields: FormData, name: str | None) -> int | None:
-    return parse_count(name, text) if name and (text := text_in(fields, name)) else None
+def count_in(fields: FormData, name: str | None, unit: Unit = NO_UNIT) -> int | None:
+    """Read an optional quantity, as steps of ``unit``."""
+    return parse_steps(name, text, unit) if name and (text := text_in(fields, name)) else None
 
 
-def money_in(fields: FormData, name: str | None, currency: str) -> Money | None:
-    return parse_money(name, text, currency) if name and (text := text_in(fields, name)) else None
+def money_in(
+    fields: FormData, name: str | None, currency: str, unit: Unit = NO_UNIT
+) -> Money | None:
+    """Read an optional price, as that of a step of ``unit``."""
+    if name and (text := text_in(fields, name)):
+        return parse_step_price(name, text, currency, unit)
+    return None
+
+
+def cost_in(fields: FormData, name: str | None, currency: str, unit: Unit) -> Money | None:
+    """Read an optional cost, as that of a step of ``unit``."""
+    if name and (text := text_in(fields, name)):
+        return parse_step_cost(name, text, currency, unit)
+    return None
 
 
 def parse_weight(field: str, text: str) -> int:
@@ -38,15 +58,17 @@ def parse_weight(field: str, text: str) -> int:
     return grams
 
 
-def quantity_prices_in(fields: FormData, regular: Money) -> tuple[QuantityPrice, ...]:
+def quantity_prices_in(
+    fields: FormData, regular: Money, unit: Unit = NO_UNIT
+) -> tuple[QuantityPrice, ...]:
     """Read the rows ``from-0`` and ``each-0`` onwards, skipping empty ones."""
     steps = []
     for row in range(MAX_QUANTITY_PRICES):
         quantity = f"from-{row}"
         each = f"each-{row}"
         if first_filled(fields, quantity, each):
-            units = parse_count(quantity, text_in(fields, quantity))
-            price = parse_money(each, text_in(fields, each), regular.currency)
+            units = parse_steps(quantity, text_in(fields, quantity), unit)
+            price = parse_step_price(each, text_in(fields, each), regular.currency, unit)
             if price.amount >= regular.amount:
                 raise FieldError(each, _("Enter the price of one unit, below the regular price."))
             steps.append(QuantityPrice(min_quantity=units, price=price))

@@ -16,6 +16,7 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.variant_grid import Cell, axes_on_sale, grid_of
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.catalogue.axes import MAX_AXES, Axis, validate_axes
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
@@ -37,6 +38,7 @@ from gateway.interface.console.catalogue.price_changes import (
 from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
+from gateway.interface.formatting.values import quantity
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel.errors import Invalid
@@ -66,11 +68,11 @@ class GridForm:
     def is_ticked(self, name: str, default: bool) -> bool:
         return self.fields[name] == "true" if name in self.fields else default
 
-    def price(self, cell: Cell) -> Money | None:
-        return money_in(self.fields, self._source("price", cell), self.currency)
+    def price(self, cell: Cell, unit: Unit = NO_UNIT) -> Money | None:
+        return money_in(self.fields, self._source("price", cell), self.currency, unit)
 
-    def stock(self, cell: Cell) -> int | None:
-        return count_in(self.fields, self._source("stock", cell))
+    def stock(self, cell: Cell, unit: Unit = NO_UNIT) -> int | None:
+        return count_in(self.fields, self._source("stock", cell), unit)
 
     async def store_photos(self, view: View, existing: int) -> tuple[list[Axis], list[str]]:
         """Store the photo of each row. Return the axes with them, and their paths."""
@@ -154,26 +156,32 @@ async def save_grid(
     shortfalls = []
     for cell in grid.cells:
         assert cell.model is not None
-        price = grid.price(cell) or cell.model.price
-        stock = grid.stock(cell) if cell.model.track_stock else None
+        unit = cell.model.unit
+        price = grid.price(cell, unit) or cell.model.price
+        is_counted = cell.variant.has_own_count if cell.variant else cell.model.track_stock
+        stock = grid.stock(cell, unit) if is_counted else None
         if cell.variant:
             changed.append(
                 _change(product, cell, cell.variant, price, stock, grid.is_on_sale(cell))
             )
-            prices.append(NewPrice(cell.name, price, cell.variant.price, cell.variant.sku))
-            shortfalls += shortfall_warnings(cell.name, shelves[cell.variant.id], stock)
+            prices.append(NewPrice(cell.name, price, cell.variant.price, cell.variant.sku, unit))
+            shortfalls += shortfall_warnings(cell.name, shelves[cell.variant.id], stock, unit)
         elif grid.is_on_sale(cell):
             added.append(new_variant(cell, cell.model.copy(), price, stock or 0))
-            prices.append(NewPrice(cell.name, price, cell.model.price))
+            prices.append(NewPrice(cell.name, price, cell.model.price, unit=unit))
     removed = [
         variant
         for variant, is_outdated in _others(grid.axes, grid.cells, product)
         if grid.is_ticked(f"remove-{variant.id}", is_outdated)
     ]
     losses = [
-        _("%(name)s would be removed, with %(count)s in stock.", name=name, count=each.stock)
-        for each in removed
-        if each.track_stock and each.stock and (name := each.name or product.name)
+        _(
+            "%(name)s would be removed, with %(count)s in stock.",
+            name=variant.name or product.name,
+            count=quantity(variant.stock, variant.unit),
+        )
+        for variant in removed
+        if variant.has_own_count and variant.stock
     ]
     await require_agreement(view, [*price_warnings(prices), *shortened([*losses, *shortfalls])])
     axes, photos = await grid.store_photos(view, len(product.images))

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from typing import Annotated
 
 from fastapi import Form, Response
+from pydantic import Field
 from starlette.datastructures import FormData
 
 from commerce_agent.domain.value_objects.catalogue.options import (
@@ -13,10 +14,11 @@ from commerce_agent.domain.value_objects.catalogue.options import (
 )
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.forms import FieldError, FormModel, done, parse_count, parse_money
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router("/console/products/{product_id}/options", Scope.PRODUCTS_WRITE)
 
@@ -25,6 +27,7 @@ class GroupForm(FormModel):
     name: str
     required: bool = False
     multiple: bool = False
+    exactly: str = Field(default="", max_length=limits.AMOUNT)
     whole_category: bool = False
 
 
@@ -48,8 +51,13 @@ async def save_group(
     choices = tuple(_choices(await view.request.form(), view.shop.currency))
     if not choices:
         raise FieldError("choice-0", _("Enter at least one choice."))
+    exactly = parse_count("exactly", form.exactly) if form.multiple and form.exactly else None
     saved = OptionGroup(
-        name=form.name, choices=choices, required=form.required, multiple=form.multiple
+        name=form.name,
+        choices=choices,
+        required=form.required,
+        multiple=form.multiple,
+        exactly=exactly,
     )
     others = await _same_category(view, product_id) if form.whole_category else []
     await view.products.save_option_group(

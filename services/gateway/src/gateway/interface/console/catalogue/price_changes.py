@@ -9,12 +9,13 @@ from pydantic import Field, Json, TypeAdapter
 from commerce_agent.application.services.variants import VariantChange, VariantService
 from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, Question, Undo, done
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
-from gateway.interface.formatting.values import money
+from gateway.interface.formatting.values import quantity, unit_price
 from gateway.interface.i18n.translations import N_, _
 from shared.kernel.money import Money
 
@@ -31,33 +32,42 @@ _Moves = list[tuple[Annotated[str, Field(pattern=r"^[!-~]+$")], int, int]]
 
 
 class NewPrice(NamedTuple):
+    """A price that is about to be saved. Like ``old``, it is that of a step of ``unit``."""
+
     name: str
     price: Money
     old: Money | None = None
     sku: str = ""
+    unit: Unit = NO_UNIT
+
+    @property
+    def warning(self) -> PriceWarning | None:
+        old = self.unit.whole_price(self.old) if self.old else None
+        return price_warning(self.unit.whole_price(self.price), old)
 
 
 class UndoForm(FormModel):
     moves: Json[_Moves]
 
 
-def quantity_prices_as_new(steps: Iterable[QuantityPrice]) -> list[NewPrice]:
+def quantity_prices_as_new(steps: Iterable[QuantityPrice], unit: Unit = NO_UNIT) -> list[NewPrice]:
+    text = N_("From %(count)s, it") if unit.name else N_("From %(count)s units, each")
     return [
-        NewPrice(_("From %(count)s units, each", count=step.min_quantity), step.price)
-        for step in steps
+        NewPrice(_(text, count=quantity(tier.min_quantity, unit)), tier.price, unit=unit)
+        for tier in steps
     ]
 
 
 def price_warnings(prices: Iterable[NewPrice]) -> list[str]:
     """Return sentences about the first few doubtful prices."""
-    doubtful = [(each, kind) for each in prices if (kind := price_warning(each.price, each.old))]
+    doubtful = [(price, price.warning) for price in prices if price.warning]
     return shortened([_sentence(each, _TEXTS[kind]) for each, kind in doubtful])
 
 
-def cost_warnings(cost: Money | None) -> list[str]:
-    if cost is None or price_warning(cost) is not PriceWarning.TINY:
+def cost_warnings(cost: Money | None, unit: Unit = NO_UNIT) -> list[str]:
+    if cost is None or price_warning(unit.whole_price(cost)) is not PriceWarning.TINY:
         return []
-    return [_("The cost price would be only %(price)s.", price=money(cost))]
+    return [_("The cost price would be only %(price)s.", price=unit_price(cost, unit))]
 
 
 def examples_of(prices: Sequence[NewPrice]) -> list[str]:
@@ -104,5 +114,5 @@ async def undo_prices(
 
 
 def _sentence(change: NewPrice, text: str) -> str:
-    old = money(change.old) if change.old else ""
-    return _(text, name=change.name, price=money(change.price), old=old)
+    old = unit_price(change.old, change.unit) if change.old else ""
+    return _(text, name=change.name, price=unit_price(change.price, change.unit), old=old)

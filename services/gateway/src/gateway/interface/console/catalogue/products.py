@@ -16,11 +16,12 @@ from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.application.services.variants import VariantChange, VariantService
+from commerce_agent.application.services.variants import VariantService
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, SkuTaken
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.services.imports.cells import make_sku
+from commerce_agent.domain.value_objects.catalogue.stock import StockMode
+from commerce_agent.domain.value_objects.catalogue.units import BadUnit
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.crm.dependencies import Service
@@ -29,13 +30,9 @@ from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.catalogue.counts import counts_saved
 from gateway.interface.console.catalogue.fields import (
     count_in,
-    money_in,
-    parse_weight,
-    quantity_prices_in,
     store_photos,
-    text_in,
 )
-from gateway.interface.console.catalogue.grid import GridForm, new_variant
+from gateway.interface.console.catalogue.grid import GridForm
 from gateway.interface.console.catalogue.price_changes import (
     NewPrice,
     cost_warnings,
@@ -44,6 +41,14 @@ from gateway.interface.console.catalogue.price_changes import (
     require_agreement,
     undo_of,
 )
+from gateway.interface.console.catalogue.units import step_choices
+from gateway.interface.console.catalogue.variant_edit import VariantEdit, variants_like
+from gateway.interface.console.catalogue.variant_terms import (
+    counting_answer,
+    grid_drafts,
+    rounding_warnings,
+    single_draft,
+)
 from gateway.interface.console.downloads import TranslatedFiles
 from gateway.interface.console.forms import (
     FieldError,
@@ -51,18 +56,18 @@ from gateway.interface.console.forms import (
     Search,
     done,
     errors_on,
-    parse_count,
-    parse_money,
+    parse_step_price,
+    parse_steps,
 )
 from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import after_step
 from gateway.interface.console.view import CurrentView, View
+from gateway.interface.formatting.values import quantity
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
-from shared.kernel.money import Money
 from shared.persistence.unit_of_work import all_or_nothing
 
 router = console_router("/console/products", Scope.PRODUCTS_READ)
@@ -155,7 +160,12 @@ async def export_products(view: CurrentView, format: SheetFormat = SheetFormat.X
 @router.get("/new")
 async def new_product_page(view: CurrentView) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    return await view.page("console/products/new.html", categories=await _categories(view))
+    return await view.page(
+        "console/products/new.html",
+        categories=await _categories(view),
+        counts_stock=await view.stock.counts_stock(view.tenant_id),
+        step_choices=step_choices(),
+    )
 
 
 @router.post("/new/upload")
@@ -164,18 +174,22 @@ async def create_product(view: CurrentView, form: Annotated[NewProductForm, Form
     view.require(Scope.PRODUCTS_WRITE)
     fields = await view.request.form()
     grid = GridForm.read(fields, view.shop.currency)
-    variants = _grid_drafts(grid, form.name) if grid.axes else [_draft(view, fields, form.name)]
+    if grid.axes:
+        variants = grid_drafts(grid, form.name)
+    else:
+        variants = [single_draft(fields, view.shop.currency, form.name)]
     terms = _product_terms(view, form, fields)
-    prices = [NewPrice(each.name or form.name, each.price) for each in variants]
-    prices += quantity_prices_as_new(variants[0].quantity_prices)
-    await require_agreement(view, price_warnings(prices) + cost_warnings(variants[0].cost))
+    await require_agreement(view, _draft_warnings(fields, variants, form.name))
+
     images = await store_photos(view, form.photos)
     axes, more_images = await grid.store_photos(view, len(images))
     images = list(dict.fromkeys(images + more_images))
+    draft = ProductDraft(variants=variants, images=images, axes=axes, **terms)
     try:
-        await view.products.create(
-            view.tenant_id, ProductDraft(variants=variants, images=images, axes=axes, **terms)
-        )
+        async with all_or_nothing():
+            await view.products.create(view.tenant_id, draft)
+            if (counts := counting_answer(fields)) is not None:
+                await view.stock.set_counts_stock(view.tenant_id, counts)
     except SkuTaken as error:
         raise _sku_error(error) from error
     return done(_("Product added"), go_to=after_step(view, "/console/products"))
@@ -184,10 +198,14 @@ async def create_product(view: CurrentView, form: Annotated[NewProductForm, Form
 @router.get("/{product_id}")
 async def product_page(view: CurrentView, product_id: ProductId) -> Response:
     product = await view.product_queries.get(view.tenant_id, product_id)
+    model = max(product.variants, key=lambda variant: (not variant.pack, variant.active))
     return await view.page(
         "console/products/product.html",
+        model=model,
+        counted=await _starts_counted(view, model.stock_mode),
         product=product,
         choices=[("", _("All")), *((v, v) for axis in product.axes[:1] for v in axis.values)],
+        step_choices=step_choices(),
         deposit=deposit_input(product.deposit, view.shop.currency),
         categories=await _categories(view),
     )
@@ -290,10 +308,13 @@ async def remove_photo(view: CurrentView, product_id: ProductId, path: str) -> R
 async def add_variant(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     product = await view.products.get(view.tenant_id, product_id)
-    draft = _draft(view, await view.request.form(), product.name)
+    fields = await view.request.form()
+    draft = single_draft(fields, view.shop.currency, product.name)
     if not draft.name:
         raise FieldError("variant", _("Give each variant a name."))
-    await require_agreement(view, price_warnings([NewPrice(draft.name, draft.price)]))
+    warnings = price_warnings([NewPrice(draft.name, draft.price, unit=draft.unit)])
+    warnings += rounding_warnings(fields, view.shop.currency, draft.unit)
+    await require_agreement(view, warnings)
     try:
         with errors_on("sku", BadProduct):
             await view.products.add_variant(view.tenant_id, product_id, draft)
@@ -308,8 +329,14 @@ async def variant_dialog(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     product = await view.products.get(view.tenant_id, product_id)
+    variant = product.variant(variant_id)
     return view.fragment(
-        "console/products/variant.html", product=product, variant=product.variant(variant_id)
+        "console/products/variant.html",
+        product=product,
+        variant=variant,
+        counted=await _starts_counted(view, variant.stock_mode),
+        alike=variants_like(variant, product),
+        step_choices=step_choices(variant),
     )
 
 
@@ -320,19 +347,25 @@ async def save_variant(
     variant_id: VariantId,
     form: Annotated[VariantForm, Form()],
 ) -> Response:
-    """Save a variant. With ``for_all``, the others get the terms that were changed."""
+    """Save a variant. With ``for_all``, those of its unit get the terms that were changed."""
     view.require(Scope.PRODUCTS_WRITE)
     product = await view.products.get(view.tenant_id, product_id)
-    variant = product.variant(variant_id)
-    terms = _variant_terms(await view.request.form(), variant.price)
-    changed = {name: value for name, value in terms.items() if value != getattr(variant, name)}
-    steps = quantity_prices_as_new(changed.get("quantity_prices", ()))
-    await require_agreement(view, price_warnings(steps) + cost_warnings(changed.get("cost")))
-    changes = [VariantChange(sku=variant.sku, name=form.name, active=form.active, **changed)]
-    if form.for_all:
-        others = [each for each in product.variants if each.id != variant_id]
-        changes += [VariantChange(sku=each.sku, **changed) for each in others]
-    await view.variants.change_many(view.tenant_id, changes)
+    fields = await view.request.form()
+    edit = VariantEdit.read(fields, product, product.variant(variant_id), for_all=form.for_all)
+
+    shelves = await view.stock_queries.shelves(view.tenant_id, [product_id])
+    rounded = rounding_warnings(fields, view.shop.currency, edit.unit)
+    await require_agreement(view, edit.warnings(shelves) + rounded)
+
+    changes = edit.changes(name=form.name, active=form.active)
+    if edit.changes_steps:
+        note = _("Now sold in steps of %(step)s", step=quantity(1, edit.unit))
+        with errors_on("steps", BadUnit):
+            await view.variants.change_steps(
+                view.tenant_id, product_id, changes, unit=edit.unit, old_label=_("(old)"), note=note
+            )
+    else:
+        await view.variants.change_many(view.tenant_id, changes)
     return done(_("Variant saved"))
 
 
@@ -344,11 +377,17 @@ async def set_price(
     price: Annotated[str, Form()] = "",
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    amount = parse_money("price", price, view.shop.currency)
     product = await view.products.get(view.tenant_id, product_id)
     variant = product.variant(variant_id)
+    amount = parse_step_price("price", price, view.shop.currency, variant.unit)
     prices = [
-        NewPrice(f"{product.name} {variant.name}".strip(), amount, variant.price, variant.sku)
+        NewPrice(
+            f"{product.name} {variant.name}".strip(),
+            amount,
+            variant.price,
+            variant.sku,
+            variant.unit,
+        )
     ]
     await require_agreement(view, price_warnings(prices))
     with errors_on("price", BadProduct):
@@ -364,8 +403,9 @@ async def set_stock(
     stock: Annotated[str, Form()] = "",
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
-    units = parse_count("stock", stock)
-    product = await view.products.set_available(view.tenant_id, product_id, variant_id, units)
+    product = await view.products.get(view.tenant_id, product_id)
+    units = parse_steps("stock", stock, product.variant(variant_id).unit)
+    await view.products.set_available(view.tenant_id, product_id, variant_id, units)
     if not units:
         return done(_("Marked as sold out"))
     sku = product.variant(variant_id).sku
@@ -385,6 +425,13 @@ async def _categories(view: View) -> Sequence[str]:
     return () if view.region else await view.catalogue_search.categories(view.tenant_id)
 
 
+async def _starts_counted(view: View, mode: StockMode) -> bool:
+    """Return the state of "Count its stock". For goods made to order, it is the shop's answer."""
+    if mode is StockMode.MADE_TO_ORDER:
+        return await view.stock.counts_stock(view.tenant_id) is not False
+    return mode is StockMode.COUNTED
+
+
 def _product_terms(view: View, form: ProductForm, fields: FormData) -> dict[str, Any]:
     return {
         "name": form.name,
@@ -396,44 +443,17 @@ def _product_terms(view: View, form: ProductForm, fields: FormData) -> dict[str,
     }
 
 
-def _variant_terms(fields: FormData, price: Money) -> dict[str, Any]:
-    return {
-        "weight_grams": parse_weight("weight", text_in(fields, "weight")),
-        "track_stock": "made_to_order" not in fields,
-        "low_stock_at": count_in(fields, "low_stock_at"),
-        "cost": money_in(fields, "cost", price.currency),
-        "quantity_prices": quantity_prices_in(fields, price),
-    }
-
-
-def _draft(view: View, fields: FormData, product_name: str) -> VariantDraft:
-    name = text_in(fields, "variant")
-    price = parse_money("price", text_in(fields, "price"), view.shop.currency)
-    terms = _variant_terms(fields, price)
-    return VariantDraft(
-        name=name,
-        sku=text_in(fields, "sku") or make_sku(product_name, name),
-        price=price,
-        on_hand=parse_count("stock", text_in(fields, "stock")) if terms["track_stock"] else 0,
-        **terms,
-    )
-
-
-def _grid_drafts(grid: GridForm, product_name: str) -> list[VariantDraft]:
-    """Return a draft for each ticked cell. A code that was typed starts each SKU."""
-    code = text_in(grid.fields, "sku") or product_name
-    drafts = []
-    for cell in filter(grid.is_on_sale, grid.cells):
-        if (price := grid.price(cell)) is None:
-            raise FieldError("price", _("%(name)s has no price yet.", name=cell.name))
-        terms = _variant_terms(grid.fields, price)
-        if (stock := grid.stock(cell) if terms["track_stock"] else 0) is None:
-            raise FieldError("stock", _("%(name)s has no stock yet.", name=cell.name))
-        model = VariantDraft(sku=make_sku(code, cell.name), price=price, **terms)
-        drafts.append(new_variant(cell, model, price, stock))
-    if not drafts:
-        raise BadProduct("a product needs at least one variant")
-    return drafts
+def _draft_warnings(
+    fields: FormData, drafts: Sequence[VariantDraft], product_name: str
+) -> list[str]:
+    """Warn of the doubtful numbers of new variants, which share their unit and terms."""
+    first = drafts[0]
+    prices = [
+        NewPrice(draft.name or product_name, draft.price, unit=draft.unit) for draft in drafts
+    ]
+    prices += quantity_prices_as_new(first.quantity_prices, first.unit)
+    rounded = rounding_warnings(fields, first.price.currency, first.unit)
+    return price_warnings(prices) + cost_warnings(first.cost, first.unit) + rounded
 
 
 def _sku_error(error: SkuTaken) -> FieldError:

@@ -46,9 +46,15 @@ async def start_sale(
     if not text_in(fields, "price"):
         raise FieldError("price", _("Enter the discount or the sale price."))
     prices = [
-        NewPrice(name, price_for_all(fields, form.mode, each.price), each.price, each.sku)
-        for name, each in await _ticked(view, form, products)
-        if each.price.amount  # what is free cannot get cheaper
+        NewPrice(
+            name,
+            price_for_all(fields, form.mode, variant.price, variant.unit),
+            variant.price,
+            variant.sku,
+            variant.unit,
+        )
+        for name, variant in await _ticked(view, form, products)
+        if variant.price.amount  # what is free cannot get cheaper
     ]
     await require_agreement(view, price_warnings(prices))
     changes = [

@@ -1,5 +1,7 @@
-"""The bank page: the bank's balance, ours, and the lines that explain the difference."""
+"""The bank page: whether recorded payments have arrived, the bank's lines, and both balances."""
 
+from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
@@ -10,14 +12,22 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.cash_book import Balances
-from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
+from commerce_agent.application.queries.bank_comparisons import (
+    BankComparison,
+    BankComparisonQueries,
+)
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter, BankLineQueries
-from commerce_agent.application.queries.page import Page
+from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
 from commerce_agent.application.services.bank_lines.comparisons import BankComparisonService
+from commerce_agent.application.services.bank_lines.offers import find_offers
+from commerce_agent.application.services.bank_lines.private_lines import PrivateLineService
 from commerce_agent.application.services.bank_lines.service import BankLineService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
+from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
+from commerce_agent.domain.services.bank_lines.actions import is_guess
+from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
 from commerce_agent.domain.value_objects.bank_readings import (
     BadBankLine,
     BankReading,
@@ -55,9 +65,11 @@ async def bank_page(
     queries: Service[BankComparisonQueries],
     service: Service[BankLineService],
     lines: Service[BankLineQueries],
+    private: Service[PrivateLineService],
+    payment_settings: Service[PaymentSettingsService],
     account: MoneyAccountId | None = None,
     line: UUID | None = None,
-    show: Literal["unexplained", "missing", "all"] = "unexplained",
+    show: Literal["unexplained", "missing", "private", "all"] = "unexplained",
     cursor: str | None = None,
 ) -> Response:
     """Show one account; by default the one with the latest line. ``line`` shows only that line."""
@@ -73,27 +85,32 @@ async def bank_page(
 
     compared = await queries.compare(tenant_id, account)
     [comparison] = compared.accounts
+    returned = await private.returned(tenant_id, account)
     values: dict[str, Any]
     if show == "missing":
         entries = await queries.missing_entries(tenant_id, account, limit=_PAGE_SIZE, cursor=cursor)
         values = {"entries": entries}
+    elif named is not None:
+        values = await _describe(view, Page((named,)), service, comparisons, compared.balances)
     else:
-        which = BankLineFilter(account_id=account)
-        if show == "unexplained":
-            first_day = comparison.days.first_day if comparison.days else None
-            which = BankLineFilter(account_id=account, is_explained=False, first_day=first_day)
-        page = Page(data=(named,), next_cursor=None) if named else None
-        page = page or await lines.list(tenant_id, which, limit=_PAGE_SIZE, cursor=cursor)
+        which = _filter_of(show, comparison)
+        page = await lines.list(tenant_id, which, limit=_PAGE_SIZE, cursor=cursor)
+        if show == "unexplained" and cursor is None:
+            page = replace(page, data=(*returned, *page.data))
         values = await _describe(view, page, service, comparisons, compared.balances)
     any_line = await lines.list(tenant_id, BankLineFilter(account_id=account), limit=1)
     return await view.page(
         "console/money/bank/page.html",
+        payment_settings=await payment_settings.get(tenant_id),
         banks=banks,
         comparison=comparison,
         has_lines=bool(any_line.data),
         is_one_line=named is not None,
         show=show,
         url_with=partial(view.url_with, account=account, line=None),
+        returned_ids={each.id for each in returned},
+        open_count=comparison.open_lines.count + comparison.later_lines.count + len(returned),
+        **await _arrivals(view, queries, comparison, compared.balances),
         **values,
     )
 
@@ -149,11 +166,35 @@ async def _describe(
 ) -> dict[str, Any]:
     """Return what the lines of a page are, or may be."""
     explained = [line.id for line in page.data if line.is_explained]
-    couriers = (held for held in balances.accounts if held.account.kind is AccountKind.COURIER)
+    offers = await find_offers(service, comparisons, view.tenant_id, page.data, balances)
     return {
         "lines": page,
-        "suggestions": await service.suggestions(view.tenant_id, page.data),
-        "moves": await comparisons.suggest_moves(view.tenant_id, page.data, balances),
+        "candidates": offers.candidates,
+        "moves": offers.moves,
+        "actions": {line.id: offers.first_action(line) for line in page.data},
+        "is_guess": is_guess,
         "paid_orders": await comparisons.queries.paid_orders(view.tenant_id, explained),
-        "couriers_hold_money": any(held.balance.amount > 0 for held in couriers),
+        "couriers_hold_money": offers.couriers_hold_money,
     }
+
+
+def _filter_of(show: str, comparison: BankComparison) -> BankLineFilter:
+    if show == "unexplained":
+        return comparison.open_lines_filter
+    is_private = True if show == "private" else None
+    return BankLineFilter(account_id=comparison.account.id, is_private=is_private)
+
+
+async def _arrivals(
+    view: View, queries: BankComparisonQueries, comparison: BankComparison, balances: Balances
+) -> dict[str, Any]:
+    """Return the transfers that the bank lacks, and the money that others have yet to pay out."""
+    missing: Sequence[RecordedEntry] = ()
+    if comparison.missing_receipts.count:
+        missing = await queries.missing_receipts(
+            view.tenant_id, comparison.account.id, limit=MAX_PAGE_SIZE
+        )
+    awaited = [
+        held for held in balances.accounts if held.account.pays_out and held.balance.amount > 0
+    ]
+    return {"missing_receipts": missing, "awaited_balances": awaited}

@@ -8,14 +8,19 @@ from uuid import UUID
 from fastapi import Depends, Form, Query, Response
 from pydantic import Field
 
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
 from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
 from commerce_agent.application.services.bank_lines.bookings import BankLineBookings
+from commerce_agent.application.services.bank_lines.comparisons import BankComparisonService
 from commerce_agent.application.services.bank_lines.service import BankLineService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineOrigin, LinkKind
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.money_account import AccountKind
+from commerce_agent.domain.entities.payments.courier_payout import FeeUnclear
+from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.bank_lines.candidates import Candidate
 from commerce_agent.domain.services.bank_lines.moves import qris_fee
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -69,6 +74,12 @@ Line = Annotated[BankLine, Depends(_get_line)]
 
 class OrdersForm(Answers):
     order: list[OrderId] = Field(default=[], max_length=limits.PAID_ORDERS)
+    in_turn: bool = False
+    """The line is an instalment, so what it does not reach stays due without a question."""
+
+
+class PayoutFeeForm(FormModel):
+    fee_includes_shipping: bool | None = None
 
 
 class NoteForm(FormModel):
@@ -93,12 +104,78 @@ class UndoForm(FormModel):
     notify: bool = False
 
 
+@router.get("/candidates")
+async def candidates_dialog(
+    view: CurrentView,
+    line: Line,
+    lines: Lines,
+    accounts: Service[MoneyAccountService],
+    comparisons: Service[BankComparisonService],
+) -> Response:
+    line.require_unexplained()
+    balances = await accounts.balances(view.tenant_id)
+    moves = await comparisons.suggest_moves(view.tenant_id, [line], balances)
+    return view.fragment(
+        "console/money/bank/candidates.html",
+        line=line,
+        candidates=await _candidates(lines, line),
+        move=moves[line.id],
+    )
+
+
+@router.post("/accept")
+async def accept_candidate(
+    view: CurrentView,
+    line: Line,
+    lines: Lines,
+    overviews: Service[OrderOverviews],
+    candidate: Annotated[list[UUID], Query(max_length=limits.PAID_ORDERS)],
+    if_certain: bool = False,
+) -> Response:
+    """An expired order whose stock or voucher is gone leads to the form that asks what to do."""
+    try:
+        explained = await lines.accept(
+            view.tenant_id, line.id, candidate, actor=view.caller.name, if_certain=if_certain
+        )
+    except (OutOfStock, VoucherRefused):
+        return await orders_dialog(view, line, lines, overviews, [*map(OrderId, candidate)])
+
+    if any(link.is_booked for link in explained.links):
+        return done(_("The payment is recorded."), undo=_undo(line))
+    if any(link.corrected_from for link in explained.links):
+        return done(_("The payment now has the bank's amount."), undo=_undo(line))
+    return done(_("The line is linked."), undo=_undo(line))
+
+
 @router.post("/pay/{order_id:uuid}")
 async def pay_suggested_order(
     view: CurrentView, line: Line, order_id: OrderId, lines: Lines
 ) -> Response:
-    await lines.pay_orders(view.tenant_id, line.id, {order_id: None}, actor=view.caller.name)
+    await lines.pay_orders(
+        view.tenant_id, line.id, {order_id: None}, actor=view.caller.name, accept_near=True
+    )
     return done(_("The payment is recorded."), undo=_undo(line))
+
+
+@router.post("/payout-fee")
+async def add_payout_fee(
+    view: CurrentView,
+    line: Line,
+    form: Annotated[PayoutFeeForm, Form()],
+    bookings: Bookings,
+    candidate: Annotated[list[UUID], Query(max_length=limits.PAID_ORDERS)],
+) -> Response:
+    try:
+        await bookings.add_payout_fee(
+            view.tenant_id,
+            line.id,
+            candidate,
+            fee_includes_shipping=form.fee_includes_shipping,
+            actor=view.caller.name,
+        )
+    except FeeUnclear:
+        return view.fragment("console/money/bank/payout_fee.html", line=line, ids=candidate)
+    return done(_("The payment now has the bank's amount."))
 
 
 @router.get("/orders")
@@ -109,13 +186,14 @@ async def orders_dialog(
     overviews: Service[OrderOverviews],
     order: Annotated[list[OrderId], Query(max_length=limits.PAID_ORDERS)] = [],  # noqa: B006
     search: Search | None = None,
+    in_turn: bool = False,
 ) -> Response:
     """Offer the ticked orders, then those that a search finds or else the likely and unpaid ones.
 
     A search also finds paid and ended orders, whose customers may have paid twice or too late.
     """
-    suggested = (await lines.suggestions(view.tenant_id, [line]))[line.id].orders
-    first = [*order, *(() if search else (each.order_id for each in suggested))]
+    candidates = [] if search else await _candidates(lines, line)
+    first = [*order, *(each.id for candidate in candidates for each in candidate.orders)]
     rows = await overviews.get_many(view.tenant_id, first)
     which = OrderFilter(search=search or "", include_tests=False)
     if not search:
@@ -126,7 +204,12 @@ async def orders_dialog(
     offered |= {row.order.id: row for row in found.data if row.order.number}
     template = "orders.html" if search is None else "_order_choices.html"
     return view.fragment(
-        f"console/money/bank/{template}", line=line, rows=offered.values(), ticked=order
+        f"console/money/bank/{template}",
+        line=line,
+        rows=offered.values(),
+        ticked=order,
+        in_turn=in_turn,
+        recorded=[each for each in candidates if each.entries],
     )
 
 
@@ -150,9 +233,12 @@ async def pay_orders(
     receipt = RecordForm(
         method=ManualMethod.BANK_TRANSFER,
         amount=money_input(line.money),
-        **form.model_dump(exclude={"order"}),
+        line=line.id,
+        **form.model_dump(exclude={"order", "in_turn"}),
     )
-    return await record_receipt(view, receipt, orders, record=record, undo=_undo(line))
+    return await record_receipt(
+        view, receipt, orders, record=record, undo=_undo(line), pays_in_turn=form.in_turn
+    )
 
 
 @router.get("/expense")
@@ -215,10 +301,13 @@ async def book_move(
 
 @router.get("/link")
 async def link_dialog(
-    view: CurrentView, line: Line, queries: Service[BankComparisonQueries]
+    view: CurrentView, line: Line, lines: Lines, queries: Service[BankComparisonQueries]
 ) -> Response:
     entries = await queries.entries_near(line, limit=2 * _MAX_CHOICES)
-    return view.fragment("console/money/bank/link.html", line=line, entries=entries)
+    recorded = [each for each in await _candidates(lines, line) if each.entries]
+    return view.fragment(
+        "console/money/bank/link.html", line=line, entries=entries, recorded=recorded
+    )
 
 
 @router.post("/link")
@@ -228,7 +317,9 @@ async def link_entries(
     if not form.entry:
         raise FieldError("entry", _("Choose one."))
     with errors_on("entry", BadLink):
-        await lines.link(view.tenant_id, line.id, form.entry, actor=view.caller.name)
+        await lines.link(
+            view.tenant_id, line.id, form.entry, actor=view.caller.name, accept_near=True
+        )
     return done(_("The line is linked."), undo=_undo(line))
 
 
@@ -268,6 +359,11 @@ async def remove_line(view: CurrentView, line: Line, bookings: Bookings) -> Resp
     await bookings.remove(view.tenant_id, line.id)
     page = f"/console/payments/bank?account={line.account_id}"
     return done(_("The transfer is removed."), go_to=page)
+
+
+async def _candidates(lines: BankLineService, line: BankLine) -> list[Candidate]:
+    found = await lines.candidates(line.tenant_id, [line])
+    return found[line.id]
 
 
 def _undo(line: BankLine) -> Undo:

@@ -1,14 +1,18 @@
 """Recording, listing and reversing couriers' payouts."""
 
 import re
+from collections.abc import Awaitable, Callable
 from dataclasses import replace
+from functools import partial
 from typing import Annotated, Final
+from uuid import UUID
 
 from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.courier_payouts import CourierPayoutQueries
 from commerce_agent.application.queries.receivables import ReceivableQueries
+from commerce_agent.application.services.bank_lines.bookings import BankLineBookings
 from commerce_agent.application.services.courier_payouts.booking import NewPayout
 from commerce_agent.application.services.courier_payouts.service import CourierPayoutService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
@@ -21,6 +25,7 @@ from commerce_agent.domain.entities.payments.courier_payout import (
     PayoutTooHigh,
     PayoutTooLow,
 )
+from commerce_agent.domain.services.payments.courier_payouts import is_likely_fee
 from commerce_agent.domain.value_objects.ids import CourierPayoutId, MoneyAccountId, PaymentId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
@@ -29,12 +34,13 @@ from gateway.interface.console.forms import (
     FieldError,
     FormModel,
     Question,
+    Undo,
     done,
     errors_on,
     parse_money,
 )
 from gateway.interface.console.orders.payout_dialog import PayoutDialog
-from gateway.interface.console.orders.recording import LIKELY_FEE_PERCENT, DatedForm
+from gateway.interface.console.orders.recording import DatedForm
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.formatting.values import money
@@ -48,6 +54,7 @@ router = console_router("/console/courier-payouts", Scope.PAYMENTS_RECORD)
 
 Payouts = Service[CourierPayoutService]
 Accounts = Service[MoneyAccountService]
+Recorder = Callable[[NewPayout], Awaitable[CourierPayout]]
 
 _PAGE_SIZE: Final = 25
 
@@ -61,6 +68,8 @@ class PayoutForm(DatedForm):
     order: list[str] = Field(default=[], max_length=limits.PAYOUT_PARCELS)
     parcels: str = Field(default="", max_length=limits.TRACKING_LIST)
     note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
+    line: UUID | None = None
+    """The bank line to book, whose amount, account and date then count."""
     agreed: str = Field(default="", max_length=limits.PARAGRAPH)
     """The `Question` that the member has said yes to."""
 
@@ -99,34 +108,30 @@ async def new_payout_dialog(dialog: PayoutDialog) -> Response:
 
 @router.post("")
 async def record_payout(
-    view: CurrentView, form: Annotated[PayoutForm, Form()], payouts: Payouts
+    view: CurrentView,
+    form: Annotated[PayoutForm, Form()],
+    payouts: Payouts,
+    bookings: Service[BankLineBookings],
 ) -> Response:
-    currency = view.shop.currency
-    if form.parcels and len(form.named) == len(form.order):
-        raise FieldError("parcels", _("Enter tracking numbers or order numbers."))
-    if form.account_id is None:
-        raise FieldError("account_id", _("Choose the account that the money came into."))
-    new = NewPayout(
-        amount=parse_money("amount", form.amount, currency),
-        fee=parse_money("fee", form.fee or "0", currency).amount,
-        fee_includes_shipping=form.fee_includes_shipping,
-        courier_id=form.courier_account_id,
-        parcels=form.named,
-        account_id=form.account_id,
-        paid_at=form.moment(view, unless=utc_now()),
-        note=form.note,
-    )
+    record: Recorder = partial(payouts.record, view.tenant_id, actor=view.caller.name)
+    undo = None
+    if form.line is not None:
+        view.require(Scope.BANK_READ)
+        record = partial(bookings.book_payout, view.tenant_id, form.line, actor=view.caller.name)
+        undo = Undo(f"/console/payments/bank/lines/{form.line}/undo", {})
+
+    new = _read_payout(view, form)
     try:
-        payout = await _record(view, payouts, new)
+        payout = await _record(record, new)
     except PayoutTooLow as error:
         fee = _agreed_fee(form, new, error)
-        payout = await _record(view, payouts, replace(new, fee=fee))
+        payout = await _record(record, replace(new, fee=fee))
 
     message = _("The payout is recorded. Parcels paid: %(count)s.", count=len(payout.parcels))
     if payout.left_over.amount:
         left = _("%(amount)s counts towards the next payout.", amount=money(payout.left_over))
         message = f"{message} {left}"
-    return done(message)
+    return done(message, undo=undo)
 
 
 @router.get("/{payout_id:uuid}")
@@ -188,10 +193,29 @@ async def save_payout_days(
     return done(_("Saved."))
 
 
-async def _record(view: View, payouts: CourierPayoutService, new: NewPayout) -> CourierPayout:
+def _read_payout(view: View, form: PayoutForm) -> NewPayout:
+    currency = view.shop.currency
+    if form.parcels and len(form.named) == len(form.order):
+        raise FieldError("parcels", _("Enter tracking numbers or order numbers."))
+    if form.account_id is None and form.line is None:
+        raise FieldError("account_id", _("Choose the account that the money came into."))
+    return NewPayout(
+        amount=parse_money("amount", form.amount, currency),
+        fee=parse_money("fee", form.fee or "0", currency).amount,
+        fee_includes_shipping=form.fee_includes_shipping,
+        courier_id=form.courier_account_id,
+        parcels=form.named,
+        account_id=form.account_id,
+        paid_at=form.moment(view, unless=utc_now()),
+        note=form.note,
+        allow_left_over=bool(form.fee),
+    )
+
+
+async def _record(record: Recorder, new: NewPayout) -> CourierPayout:
     try:
         with errors_on("amount", PayoutTooHigh), errors_on("fee_includes_shipping", FeeUnclear):
-            return await payouts.record(view.tenant_id, new, actor=view.caller.name)
+            return await record(new)
     except BadPayout as error:
         raise FieldError(str(error.data["field"]), error_message(error)) from error
 
@@ -199,12 +223,23 @@ async def _record(view: View, payouts: CourierPayoutService, new: NewPayout) -> 
 def _agreed_fee(form: PayoutForm, new: NewPayout, error: PayoutTooLow) -> int:
     """Return the fee that explains a shortfall, once the member has said that it is one."""
     fee = new.fee + int(str(error.data["missing"]))
-    if fee * 100 > (new.amount.amount + fee) * LIKELY_FEE_PERCENT:
-        raise FieldError("fee", error_message(error))
-    question = _(
-        "Less has arrived than these parcels hold. Did the courier keep %(fee)s?",
-        fee=money(Money(fee, new.amount.currency)),
-    )
+    kept = money(Money(fee, new.amount.currency))
+    if count := error.data.get("parcels"):
+        refusal = _("Enter what the courier kept, or 0 if the rest comes with a later payout.")
+        question = _(
+            "Did the courier keep %(fee)s? Parcels paid then: %(count)s. If not, cancel and enter"
+            " what it kept, or 0.",
+            fee=kept,
+            count=count,
+        )
+    else:
+        refusal = error_message(error)
+        question = _(
+            "Less has arrived than these parcels hold. Did the courier keep %(fee)s?", fee=kept
+        )
+
+    if not is_likely_fee(fee, new.amount.amount + fee):
+        raise FieldError("fee", refusal)
     if form.agreed != question:
         raise Question(question)
     return fee

@@ -1,7 +1,5 @@
 """Money that staff collect themselves: checking proofs, and completing cash and COD orders."""
 
-from collections.abc import Sequence
-from datetime import timedelta
 from typing import Annotated, Final
 
 from fastapi import Form
@@ -9,20 +7,18 @@ from pydantic import Field, NaiveDatetime
 from starlette.responses import Response
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.queries.bank_line_queries import BankLineFilter
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_checks import likely_total
 from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.receipts import BadReceipt
-from commerce_agent.domain.entities.bank_line import BankLine
-from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payments.proof import (
     ProofStatus,
     WrongOrderForProof,
 )
 from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.payments.debts import outstanding_of
 from commerce_agent.domain.services.payments.deposits import deposit_shares
 from commerce_agent.domain.services.payments.proof_matching import due_by_transfer
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
@@ -32,7 +28,8 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.orders.actions import CancelForm, order_dialog
-from gateway.interface.console.orders.recording import account_names
+from gateway.interface.console.orders.proof_lines import find_proof_lines
+from gateway.interface.console.orders.recording import account_names, other_debts
 from gateway.interface.console.pricing.fields import parse_positive
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import after_step
@@ -47,7 +44,6 @@ from shared.kernel.money import Money
 router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_READ)
 files_router = console_router("/console/payments/proofs")
 _MAX_ORDERS: Final = 10
-_MAX_BANK_LINES: Final = 3
 
 
 _APPROVAL_ERRORS: Final = (
@@ -67,6 +63,7 @@ class ApproveForm(FormModel):
     paid_into: str = Field(default="", max_length=limits.NAME)
     allow_partial: bool = False
     allow_overpayment: bool = False
+    pays_debts: bool = False
     as_unapplied: bool = False
     honour_voucher: bool = False
 
@@ -140,30 +137,27 @@ async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
     proofs = await view.payment_checks.of_order(view.tenant_id, order_id)
     waiting = [each for each in proofs if each.proof.status is ProofStatus.WAITING]
     row = waiting[-1] if waiting else None
+    debts = await other_debts(view, [order])
+    amount = likely_total(waiting, order)
+    sent_at = row.likely_time(order) if row else None
+
+    shared_with = list(row.also_sent_for) if row else []
+    at_bank = await find_proof_lines(view, order, read_amount=amount, shared_with=shared_with)
+    if at_bank.chosen is not None:
+        amount = at_bank.chosen.money
+        sent_at = at_bank.chosen.paid_at
     return view.fragment(
         "console/orders/dialogs/approve_proof.html",
         order=order,
         accounts=await account_names(view),
         row=row,
         waiting=waiting,
-        bank_lines=await _bank_lines_for(view, order),
-        amount=likely_total(waiting, order),
+        other_debts=outstanding_of(debts) if debts else None,
+        at_bank=at_bank,
+        amount=amount,
         due_by_transfer=due_by_transfer(order),
-        sent_at=row and f"{row.likely_time(order).astimezone(view.zone):%Y-%m-%dT%H:%M}",
+        sent_at=sent_at and f"{sent_at.astimezone(view.zone):%Y-%m-%dT%H:%M}",
     )
-
-
-async def _bank_lines_for(view: CurrentView, order: Order) -> Sequence[BankLine]:
-    """Return the unexplained credits of the amount that was asked for, if the member may."""
-    if not view.caller.may(Scope.BANK_READ) or order.is_test or order.confirmed_at is None:
-        return ()
-    which = BankLineFilter(
-        amount=order.due_now.amount or order.total.amount,
-        is_explained=False,
-        first_day=order.confirmed_at.date() - timedelta(days=1),
-    )
-    page = await view.bank_line_queries.list(view.tenant_id, which, limit=_MAX_BANK_LINES)
-    return [line for line in page.data if line.origin is None]
 
 
 @router.post("/approve-proof")
@@ -179,13 +173,16 @@ async def approve(
     if form.amount is not None:
         amount = Money(parse_positive("amount", form.amount, order.currency), order.currency)
     covers_deposit = amount is not None and deposit_shares([order], amount.amount) is not None
+    debts = await other_debts(view, [order])
     try:
         await view.payment_proofs.approve(
             view.tenant_id,
             order_id,
             actor=view.caller.name,
             amount=amount,
+            accept_near=not form.allow_overpayment,
             allow_partial=form.allow_partial or covers_deposit,
+            other_debts=[debt.id for debt in debts if form.pays_debts],
             allow_overpayment=form.allow_overpayment,
             as_unapplied=form.as_unapplied,
             honour_voucher=form.honour_voucher,
@@ -193,17 +190,22 @@ async def approve(
             paid_into=form.paid_into or None,
         )
     except _APPROVAL_ERRORS as error:
-        raise _approval_error(error) from error
+        raise _approval_error(error, offers_debts=bool(debts) and not form.pays_debts) from error
     return done(_("The payment is recorded."), go_to=after_step(view))
 
 
-def _approval_error(error: DomainError) -> FieldError:
+def _approval_error(error: DomainError, *, offers_debts: bool) -> FieldError:
     """Explain a refused approval, beside the choice that books the money anyway."""
     keep = _("Tick “Keep it as the customer's money” to refund it or use it for another order.")
     match error:
         case AmountTooLow():
             message = _("This is less than is due. Correct it, or tick “It is a part payment”.")
             return FieldError("allow_partial", message)
+        case AmountTooHigh() if offers_debts:
+            message = _(
+                "This is more than is due. Correct it, or use the rest for the other debts."
+            )
+            return FieldError("pays_debts", message)
         case AmountTooHigh():
             message = _("This is more than is due. Correct it, or tick “They paid too much”.")
             return FieldError("allow_overpayment", message)

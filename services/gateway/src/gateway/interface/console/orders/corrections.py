@@ -1,6 +1,6 @@
 """Correcting a placed order, and deciding a customer's request for it."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Annotated, Any, Final, Literal
 
@@ -23,6 +23,7 @@ from commerce_agent.domain.services.orders.corrections import (
     corrected_delivery,
     require_correctable,
 )
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.ids import (
     CUSTOM_PRODUCT,
@@ -40,12 +41,17 @@ from gateway.interface.console.catalogue.price_changes import require_agreement
 from gateway.interface.console.delivery.warnings import time_errors, warning_texts, with_warnings
 from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on
 from gateway.interface.console.orders.actions import order_dialog
-from gateway.interface.console.orders.new_order import stock_errors
 from gateway.interface.console.orders.order_form import ItemsForm, parse_location
+from gateway.interface.console.orders.shortages import (
+    StockError,
+    not_saved_text,
+    stock_errors,
+    with_shortages,
+)
 from gateway.interface.console.pricing.fields import staff_shipping_fee
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
-from gateway.interface.formatting.values import date_text
+from gateway.interface.formatting.values import date_text, quantity
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
@@ -81,7 +87,9 @@ class CorrectionForm(Decision, ItemsForm):
     answers_request: bool = False
     notify: bool = False
 
-    def changes(self, currency: str) -> list[ItemChange]:
+    def changes(
+        self, currency: str, units: Mapping[VariantId, Unit] | None = None
+    ) -> list[ItemChange]:
         """Read the rows. The order's own lines keep their options and notes."""
         return [
             ItemChange(
@@ -94,7 +102,7 @@ class CorrectionForm(Decision, ItemsForm):
                 name=item.name,
                 unit_price=item.unit_price,
             )
-            for line_id, item in zip(self.line, self.rows(currency), strict=False)
+            for line_id, item in zip(self.line, self.rows(currency, units), strict=False)
             if line_id or item.quantity
         ]
 
@@ -178,11 +186,13 @@ async def preview(
 ) -> Response:
     """Draw the rows and the total again, after a change to the form."""
     order = await order_queries.get(view.tenant_id, order_id)
-    rows = form.changes(order.currency)
+    units = await form.load_units(view, add_product)
+    rows = form.changes(order.currency, units)
     if add_custom:
         rows.append(ItemChange(product_id=CUSTOM_PRODUCT, quantity=1))
     if add_product and add:
-        rows.append(ItemChange(product_id=add_product, variant_id=add, quantity=1))
+        steps = units.get(add, NO_UNIT).steps
+        rows.append(ItemChange(product_id=add_product, variant_id=add, quantity=steps))
     return view.fragment(_PREVIEW, **await _summary(view, order, form, rows))
 
 
@@ -194,18 +204,27 @@ async def correct(
     order_queries: Service[OrderQueries],
 ) -> Response:
     order = await order_queries.get(view.tenant_id, order_id)
-    rows = form.changes(order.currency)
+    rows = form.changes(order.currency, await form.load_units(view))
     if form.version != order.version:
         require_correctable(order)
         await require_agreement(view, _changed_meanwhile(view, order))
     wanted = replace(form.correction(view, order, rows), expected_total=form.total)
     try:
+        if form.short_sku:
+            trial = await _correct(view, order_id, _beyond_stock(wanted), is_trial=True)
+            wanted = replace(wanted, corrects_stock=form.has_warned_of(trial.shortages))
         corrected = await _correct(view, order_id, wanted)
     except RecapOutdated:
         summary = await _summary(view, order, form, rows)
         summary["problem"] = summary["problem"] or _("Check the new total, then save again.")
         return view.fragment(_PREVIEW, **summary)
+    except StockError:
+        summary = await _summary(view, order, form, rows)
+        summary["problem"] = summary["problem"] or not_saved_text()
+        return view.fragment(_PREVIEW, **summary)
+
     message = with_warnings(_outcome(corrected), corrected.warnings)
+    message = with_shortages(message, corrected.shortages)
     return done(message, go_to=f"/console/orders/{order_id}")
 
 
@@ -305,11 +324,19 @@ def _changed_meanwhile(view: View, order: Order) -> list[str]:
     }
     return [
         _("This order has changed since you opened the form. It now has:"),
-        *(f"{line.quantity} × {line.name}" for line in order.refunds.remaining(order.lines)),
+        *(
+            f"{quantity(line.quantity, line.unit)} × {line.name}"
+            for line in order.refunds.remaining(order.lines)
+        ),
         *(f"{label}: {value}" for label, value in details.items() if value),
         _("Saving replaces this with what you entered. Items that were added stay."),
         *([_("The customer's request stays open.")] if order.waiting_request else []),
     ]
+
+
+def _beyond_stock(wanted: Correction) -> Correction:
+    """Let a trial list its shortages instead of failing."""
+    return replace(wanted, corrects_stock=True)
 
 
 async def _correct(
@@ -326,7 +353,7 @@ async def _summary(
 ) -> dict[str, Any]:
     """Return the rows with their products, and the priced order or why it cannot be priced."""
     form = form.model_copy(update={"reason": "-"})
-    priced = await _trial(view, order, lambda: form.correction(view, order, rows))
+    priced = await _trial(view, order, lambda: _beyond_stock(form.correction(view, order, rows)))
     return priced | {"rows": rows, "named": await products_of(view, rows)}
 
 

@@ -1,25 +1,30 @@
 """Making an order by hand, or a sale at the counter. Nothing is stored until it is placed."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Annotated, Any, Final
 
 from fastapi import Form
 from starlette.responses import Response
 
-from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.queries.customer_queries import CustomerRow
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.order_terms import Item
+from commerce_agent.application.services.orders.shortages import Shortage
 from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
 from commerce_agent.domain.entities.order import Order, OrderLine, RecapOutdated
 from commerce_agent.domain.entities.proposals.proposal import ProposalNotFound
+from commerce_agent.domain.services.catalogue.line_prices import Quantities
+from commerce_agent.domain.services.catalogue.stock_use import Goods, sellable_beside
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.orders.changes import is_changeable, require_changeable
+from commerce_agent.domain.services.orders.tender import Tender, likely_tenders
 from commerce_agent.domain.services.pricing import LocationNeeded
 from commerce_agent.domain.value_objects.catalogue.prices import Offer
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.customers.phone import BadPhone, parse_phone
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import (
     WALK_IN,
     CustomerId,
@@ -56,6 +61,14 @@ from gateway.interface.console.orders.proposal_start import (
     get_proposed_order,
     proposal_form,
 )
+from gateway.interface.console.orders.sale_fields import Tendered
+from gateway.interface.console.orders.shortages import (
+    StockError,
+    not_saved_text,
+    stock_errors,
+    with_shortages,
+)
+from gateway.interface.console.orders.tiles import load_tiles
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
@@ -67,17 +80,6 @@ from shared.persistence.unit_of_work import all_or_nothing
 router = console_router("/console/orders/new", Scope.ORDERS_WRITE)
 
 _MAX_CUSTOMERS: Final = 8
-_MAX_PRODUCTS: Final = 30
-
-
-@contextmanager
-def stock_errors() -> Iterator[None]:
-    """Name the variant that is short of stock."""
-    try:
-        yield
-    except OutOfStock as error:
-        message = _("Not enough stock of %(sku)s: %(available)s left.", **error.data)
-        raise FieldError("", message) from error
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,14 +89,18 @@ class Line:
     item: OrderItem
     units: int
     """The variant's quantity over all lines."""
-    stock: int
-    """What can be sold, including what the replaced order holds."""
+    stock: int | None
+    """The steps that can be sold beside the other variants' lines; ``None`` for no limit."""
     product_units: int = 1
-    """The product's quantity over all lines."""
+    """The steps that count towards its quantity price."""
 
     @property
     def offer(self) -> Offer:
         return self.variant.offer(self.product_units)
+
+    @property
+    def is_short(self) -> bool:
+        return self.stock is not None and self.units > self.stock
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,11 +128,14 @@ async def new_order_page(
     customer_search: Search = "",
     sold: OrderId | None = None,
     proposal: ProposalId | None = None,
+    tendered: Tendered = None,
+    group: str = "",
 ) -> Response:
     """Show the order form. Without a customer, it makes a sale at the counter.
 
     It starts from a proposal, the order to change or repeat, what was ``entered`` for another
-    customer, or else the customer's basket. ``sold`` is the sale that was just made.
+    customer, or else the customer's basket. ``sold`` is the sale that was just made, and
+    ``tendered`` the cash given for it.
     """
     tenant_id = view.tenant_id
     replaced = await _order_to_change(view, replaces)
@@ -155,25 +164,35 @@ async def new_order_page(
     customers = await view.customer_queries.list(
         tenant_id, limit=_MAX_CUSTOMERS, search=customer_search, include_tests=False
     )
+    last_sale = await _find_order(view, sold)
     response = await view.page(
         "console/orders/new.html",
         edited=edited,
         replaced=opening.replaced,
         unavailable=opening.unavailable,
-        sold=await _find_order(view, sold),
+        sold=last_sale,
+        sold_tender=Tender.of(last_sale.total, tendered) if last_sale else None,
         customer=buyer,
         customers=customers.data,
         customer_search=customer_search,
+        new_name=_new_name(customer_search, customers.data),
         conversation_id=await visible_chat(view, conversation),
         search=search,
         shipping=opening.shipping,
         payment=opening.payment,
         form=opening.form,
-        **await _picker(view, customer, search),
+        tiles=await load_tiles(view, customer, search=search, group=group),
         **await _summary(view, opening.form, opening.items),
     )
     response.headers["cache-control"] = "no-store"  # Back must not bring up a used ``order_id``
     return response
+
+
+def _new_name(search: str, found: Sequence[CustomerRow]) -> str | None:
+    """Return the search as a new customer's name, unless it is a number or a known name."""
+    name = " ".join(search.split())
+    is_known = any(name.casefold() == (customer.name or "").casefold() for customer in found)
+    return name if any(map(str.isalpha, name)) and not is_known else None
 
 
 async def _order_to_change(view: View, order_id: OrderId | None) -> Order | None:
@@ -225,7 +244,9 @@ async def _opening(
         items = continue_basket(form, source)
     elif entered:
         form = form.model_copy(update=dict(parse_entered(entered)))
-        items = form.items(view.shop.currency)
+        if form.paid_now:  # the customer is at the counter, also in a shop without pick-up
+            form.method = DeliveryMethod.PICK_UP
+        items = form.items(view.shop.currency, await form.load_units(view))
     return _Opening(form, items, unavailable, replaced, shipping, payment)
 
 
@@ -277,22 +298,34 @@ async def preview(
     add_custom: bool = False,
 ) -> Response:
     """Draw the lines and the total again, after a change to the form."""
-    items = [each for row, each in enumerate(form.items(view.shop.currency)) if row != remove_row]
+    if remove_row is not None:
+        form.remove_row(remove_row)
+
+    units = await form.load_units(view, add_product)
+    items = form.items(view.shop.currency, units)
+    added_row = None
     if add_product and add:
-        items = _with_one_more(items, add_product, add)
+        added_row = _add_one(items, add_product, add, units.get(add, NO_UNIT))
     if add_custom:
         items.append(OrderItem(quantity=1))
     summary = await _summary(view, form, items)
-    return view.fragment("console/orders/preview.html", **summary)
+    return view.fragment("console/orders/preview.html", added_row=added_row, **summary)
 
 
 @router.post("")
 async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Response:
-    if not (items := form.items(view.shop.currency)):
+    items = form.items(view.shop.currency, await form.load_units(view))
+    if not items:
         raise FieldError("", _("Add at least one product."))
     if form.at_counter:
-        _require_may_take_money(view, form)
+        _require_may_sell(view, form)
     new, _offer = await form.new_order(view, items)
+    shortages: Sequence[Shortage] = ()
+    if form.short_sku:
+        summary = await _summary(view, form, items)
+        shortages = summary["shortages"]
+    new = replace(new, corrects_stock=form.has_warned_of(shortages))
+
     warnings: Warnings = []
     if form.replaces is not None:
         await _close_replaced(view, form, form.replaces)
@@ -300,9 +333,11 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
         with stock_errors(), time_errors(), errors_on("location", LocationNeeded):
             order = await _place(view, form, new, warnings)
     except RecapOutdated:
-        summary = await _summary(view, form, new.items)
         problem = _("A price or fee has changed. Check the total, then place the order again.")
-        return view.fragment("console/orders/preview.html", **summary | {"problem": problem})
+        return await _redrawn(view, form, new, problem)
+    except StockError:
+        return await _redrawn(view, form, new, not_saved_text())
+
     if _units(order.lines) != _units(items):
         message = _(
             "This form has already made order %(number)s. Reload the page for a new one.",
@@ -310,9 +345,15 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
         )
         raise FieldError("", message)
     if form.at_counter and not form.proposal:
-        return done(go_to=f"/console/orders/new?sold={order.id}")
+        return done(with_shortages("", shortages), go_to=_next_sale_url(form, order))
     outcome = await _ask_for_payment(view, form, order)
-    return done(with_warnings(outcome, warnings), go_to=f"/console/orders/{order.id}")
+    message = with_shortages(with_warnings(outcome, warnings), shortages)
+    return done(message, go_to=f"/console/orders/{order.id}")
+
+
+async def _redrawn(view: View, form: OrderForm, new: NewOrder, problem: str) -> Response:
+    summary = await _summary(view, form, new.items)
+    return view.fragment("console/orders/preview.html", **summary | {"problem": problem})
 
 
 async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings) -> Order:
@@ -325,7 +366,7 @@ async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings)
     async with all_or_nothing():
         if form.proposal:
             await view.proposals.close_edited(view.tenant_id, form.proposal, actor=view.caller.name)
-        return await view.staff_orders.place(
+        order = await view.staff_orders.place(
             view.tenant_id,
             new,
             actor=view.caller.name,
@@ -334,6 +375,8 @@ async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings)
             notify=form.notify,
             warnings=warnings,
         )
+        _require_enough_cash(form, order)
+    return order
 
 
 def _units(items: Sequence[Item]) -> Counter[VariantId | None]:
@@ -343,21 +386,28 @@ def _units(items: Sequence[Item]) -> Counter[VariantId | None]:
     return units
 
 
-def _require_may_take_money(view: View, form: OrderForm) -> None:
+def _require_may_sell(view: View, form: OrderForm) -> None:
+    if form.is_on_tab:
+        view.require(Scope.PAYMENTS_RECORD)
+        if form.customer == WALK_IN:
+            raise FieldError("paid_now", _("Choose the customer whose tab it is."))
+        return
     view.caller.require_may_collect(Right.TAKE_CASH)
     method, _account = form.counter_payment()
     if not method.is_taken_at_counter:
         view.require(Scope.PAYMENTS_RECORD)
 
 
-async def _picker(view: View, customer_id: CustomerId, search: str) -> dict[str, Any]:
-    """Return the matching products, or else the best sellers, at the customer's prices."""
-    if search.strip():
-        found = await view.catalogue_search.search(view.tenant_id, search, limit=_MAX_PRODUCTS)
-    else:
-        found = await view.catalogue_search.best_sellers(view.tenant_id, limit=_MAX_PRODUCTS)
-    products = await view.price_lists.priced_for(view.tenant_id, customer_id, found.products)
-    return {"products": products, "has_more_products": found.total > len(products)}
+def _require_enough_cash(form: OrderForm, order: Order) -> None:
+    tender = form.tender(order.total)
+    if tender and tender.missing.amount:
+        raise FieldError("tendered", _("This is less than the total."))
+
+
+def _next_sale_url(form: OrderForm, sold: Order) -> str:
+    url = f"/console/orders/new?sold={sold.id}"
+    tender = form.tender(sold.total)
+    return f"{url}&tendered={tender.tendered.amount}" if tender else url
 
 
 async def _find_order(view: View, order_id: OrderId | None) -> Order | None:
@@ -372,19 +422,21 @@ async def _close_replaced(view: View, form: OrderForm, order_id: OrderId) -> Non
         await view.orders.changes.close_payment(view.tenant_id, order_id)
 
 
-def _with_one_more(
-    items: list[OrderItem], product_id: ProductId, variant_id: VariantId
-) -> list[OrderItem]:
-    """Increase the variant's line without options and note, or else add such a line."""
+def _add_one(
+    items: list[OrderItem], product_id: ProductId, variant_id: VariantId, unit: Unit
+) -> int:
+    """Add a whole unit to the variant's plain line, or else add such a line. Return its row."""
     for row, item in enumerate(items):
         if item.variant_id == variant_id and not (item.options or item.note):
-            return [*items[:row], replace(item, quantity=item.quantity + 1), *items[row + 1 :]]
-    return [*items, OrderItem(product_id=product_id, variant_id=variant_id, quantity=1)]
+            items[row] = replace(item, quantity=item.quantity + unit.steps)
+            return row
+    items.append(OrderItem(product_id=product_id, variant_id=variant_id, quantity=unit.steps))
+    return len(items) - 1
 
 
 async def _ask_for_payment(view: View, form: OrderForm, order: Order) -> str:
     """Send the link if that was asked for, and say what happened. The order stands either way."""
-    if form.conversation is None or not form.send_link or order.status.is_paid:
+    if form.conversation is None or not form.send_link or form.at_counter or order.status.is_paid:
         return _("The order is placed.")
     overview = await view.order_overviews.get(view.tenant_id, order.id)
     try:
@@ -407,6 +459,7 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
     items = [each for each in items if each.is_custom or each.variant_id in variants]
     quote = None
     offer = None
+    tender = None
     problem = ""
     warnings: Warnings = []
     if items:
@@ -417,32 +470,50 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
             new, offer = await addressed.new_order(view, items)
             with time_errors():
                 quote = await view.staff_orders.quote(view.tenant_id, new, warnings=warnings)
+            tender = form.tender(quote.total)
         except FieldError as error:
             problem = error.message
         except DomainError as error:
             problem = error_message(error)
     replaced = await _find_order(view, form.replaces)
-    units = Counter[VariantId]()
-    product_units = Counter[ProductId]()
-    for item in items:
-        units[item.variant_id] += item.quantity
-        product_units[item.product_id] += item.quantity
+    return {
+        "lines": _lines(items, variants, replaced),
+        "may_price": form.customer != WALK_IN and view.caller.has_right(Right.DISCOUNT),
+        "quote": quote,
+        "offer": offer,
+        "tender": tender,
+        "likely_tenders": likely_tenders(quote.total) if quote else [],
+        "shortages": await view.staff_orders.shortages(view.tenant_id, quote) if quote else [],
+        "problem": problem,
+        "warnings": warning_texts(warnings),
+    }
+
+
+def _lines(
+    items: Sequence[OrderItem],
+    variants: Mapping[VariantId, tuple[ProductRow, VariantRow]],
+    replaced: Order | None,
+) -> list[Line | OrderItem]:
+    """Give each item its product, and the quantities that decide its price and its stock."""
+    ordered = _units(items)
+    quantities = Quantities()
+    wanted = []
+    for product, variant in variants.values():
+        if steps := ordered[variant.id]:
+            quantities.add(product.id, variant.unit, steps)
+            wanted.append(Goods(variant.sku, variant.pack, steps))
+
+    held = replaced.catalogue_lines if replaced and not replaced.is_test else ()
+    released = [Goods(line.sku, line.pack, -line.quantity) for line in held]
+
     lines: list[Line | OrderItem] = []
     for item in items:
         if item.is_custom:
             lines.append(item)
             continue
         product, variant = variants[item.variant_id]
-        held = replaced.units_of(variant.id) if replaced and not replaced.is_test else 0
-        stock = variant.stock + held
-        lines.append(
-            Line(product, variant, item, units[variant.id], stock, product_units[product.id])
-        )
-    return {
-        "lines": lines,
-        "may_price": form.customer != WALK_IN and view.caller.has_right(Right.DISCOUNT),
-        "quote": quote,
-        "offer": offer,
-        "problem": problem,
-        "warnings": warning_texts(warnings),
-    }
+        others = [goods for goods in wanted if goods.sku != variant.sku]
+        stock = sellable_beside(variant, product.variants, others + released)
+        product_steps = quantities.steps(product.id, variant.unit)
+        lines.append(Line(product, variant, item, ordered[variant.id], stock, product_steps))
+    return lines

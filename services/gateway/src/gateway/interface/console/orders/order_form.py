@@ -2,21 +2,21 @@
 
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import Annotated, Final, Literal
+from typing import Annotated, Final
 from urllib.parse import urlencode
 
-from pydantic import Field, Json, ValidationError
+from pydantic import Field, ValidationError
 
 from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
 from commerce_agent.domain.entities.order import (
     MAX_LINES,
-    MAX_QUANTITY,
     BadOrder,
 )
-from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer
+from commerce_agent.domain.services.orders.tender import Tender
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.delivery import (
     PICK_UP,
     BadLocation,
@@ -35,30 +35,36 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from gateway.domain.entities.api_key import Right
+from gateway.interface.console.catalogue.option_picker import OptionFields
 from gateway.interface.console.delivery.orders import DeliveryDetailsForm
 from gateway.interface.console.forms import (
     FieldError,
-    FormModel,
     errors_on,
     parse_money,
+    parse_step_price,
+)
+from gateway.interface.console.orders.quantities import (
+    TypedQuantity,
+    parse_row_steps,
+    units_by_variant,
 )
 from gateway.interface.console.orders.sale_fields import SaleFields
+from gateway.interface.console.orders.shortages import ShortageFields
 from gateway.interface.console.pricing.deposits import parse_deposit
 from gateway.interface.console.pricing.fields import AdjustmentForm
 from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId
+from shared.kernel.money import Money
 
 _COORDINATES: Final = re.compile(r"(-?\d{1,2}\.\d+)(?:,|%2C)[\s+]*(-?\d{1,3}\.\d+)")
 
 
-class ItemsForm(FormModel):
+class ItemsForm(OptionFields, ShortageFields):
     product: list[ProductId] = Field(default=[], max_length=MAX_LINES)
     variant: list[VariantId] = Field(default=[], max_length=MAX_LINES)
-    quantity: list[Annotated[int, Field(ge=0, le=MAX_QUANTITY)]] = []
-    option: list[Json[tuple[int, str, str]] | Literal[""]] = []
-    """Row, group and choice; empty where nothing is chosen."""
+    quantity: list[TypedQuantity] = []
     line_note: list[Annotated[str, Field(max_length=limits.LINE_NOTE)]] = []
     item_name: list[Annotated[str, Field(max_length=limits.NAME)]] = []
     item_price: list[Annotated[str, Field(max_length=limits.AMOUNT)]] = []
@@ -66,33 +72,50 @@ class ItemsForm(FormModel):
     agreed_price: list[Annotated[str, Field(max_length=limits.AMOUNT)]] = []
     """One for each row; empty for the catalogue's price."""
 
-    def rows(self, currency: str) -> list[OrderItem]:
-        """Raises `FieldError`."""
+    def rows(self, currency: str, units: Mapping[VariantId, Unit] | None = None) -> list[OrderItem]:
+        """Read the rows, and convert whole ``units`` to steps. Raises `FieldError`."""
         typed = zip(self.item_name, self.item_price, strict=False)
         rows = zip(self.product, self.variant, self.quantity, strict=False)
         notes = dict(enumerate(self.line_note))
-        prices = {
-            row: parse_money("agreed_price", price, currency)
-            for row, price in enumerate(self.agreed_price)
-            if price
-        }
-        chosen = [each for each in self.option if each]
-        return [
-            _custom_item(*next(typed, ("", "")), quantity, currency)
-            if product_id == CUSTOM_PRODUCT
-            else OrderItem(
+        prices = dict(enumerate(self.agreed_price))
+
+        items = []
+        for row, (product_id, variant_id, quantity) in enumerate(rows):
+            unit = (units or {}).get(variant_id, NO_UNIT)
+            steps = parse_row_steps("quantity", row, quantity, unit)
+            if product_id == CUSTOM_PRODUCT:
+                items.append(_custom_item(*next(typed, ("", "")), steps, currency))
+                continue
+
+            agreed_price = None
+            if steps and prices.get(row):
+                agreed_price = parse_step_price(f"agreed_price/{row}", prices[row], currency, unit)
+            item = OrderItem(
                 product_id=product_id,
                 variant_id=variant_id,
-                quantity=quantity,
-                options=[OptionRequest(choice, group) for at, group, choice in chosen if at == row],
+                quantity=steps,
+                options=self.options_of(row),
                 note=notes.get(row, ""),
-                agreed_price=prices.get(row),
+                agreed_price=agreed_price,
             )
-            for row, (product_id, variant_id, quantity) in enumerate(rows)
-        ]
+            items.append(item)
+        return items
 
-    def items(self, currency: str = "IDR") -> list[OrderItem]:
-        return [each for each in self.rows(currency) if each.quantity]
+    def items(
+        self, currency: str = "IDR", units: Mapping[VariantId, Unit] | None = None
+    ) -> list[OrderItem]:
+        return [item for item in self.rows(currency, units) if item.quantity]
+
+    async def load_units(self, view: View, added: ProductId | None = None) -> dict[VariantId, Unit]:
+        """Load the units of the rows' products, and of one that is being added."""
+        product_ids = {*self.product, added} if added else set(self.product)
+        products = await view.product_queries.get_many(view.tenant_id, list(product_ids))
+        return units_by_variant(products)
+
+    def remove_row(self, row: int) -> None:
+        """Leave a row out of `items`, even if its quantity cannot be read."""
+        if row in range(len(self.quantity)):
+            self.quantity[row] = 0
 
 
 def _custom_item(name: str, price: str, quantity: int, currency: str) -> OrderItem:
@@ -105,15 +128,29 @@ class EnteredForm(ItemsForm, AdjustmentForm):
 
     note: str = Field(default="", max_length=limits.ORDER_NOTE)
     paid_now: str = Field(default="", max_length=limits.NAME)
-    """For a sale at the counter, the method, with ``:`` and the account for a transfer."""
+    """For a sale at the counter, the method, with ``:`` and the account for a transfer.
+
+    It is ``tab`` if the customer pays later.
+    """
+    tendered: str = Field(default="", max_length=limits.AMOUNT)
+
+    @property
+    def is_on_tab(self) -> bool:
+        return self.paid_now == "tab"
+
+    def tender(self, total: Money) -> Tender | None:
+        """Read ``tendered``, which is hidden unless the sale is for cash. Raises `FieldError`."""
+        if self.paid_now != ManualMethod.CASH or not self.tendered:
+            return None
+        return Tender(total, parse_money("tendered", self.tendered, total.currency))
 
     def url_for(self, customer_id: CustomerId) -> str:
         """Return the address of the order form for a customer, with these fields filled in."""
         query = {"customer": str(customer_id)}
-        if self.product:
-            names = set(EnteredForm.model_fields) - {"option"}
+        if self.product or self.paid_now:
+            names = set(EnteredForm.model_fields) - set(OptionFields.model_fields)
             fields = self.model_dump(mode="json", include=names, exclude_defaults=True)
-            fields["option"] = [json.dumps(chosen) for chosen in self.option if chosen]
+            fields |= self.option_values()
             query["entered"] = json.dumps(fields, separators=(",", ":"))
         return f"/console/orders/new?{urlencode(query)}"
 
@@ -171,7 +208,7 @@ class OrderForm(EnteredForm, DeliveryDetailsForm, SaleFields):
 
     @property
     def is_silent(self) -> bool | None:
-        """Whether the order is to be silent; ``None`` if the form does not decide that."""
+        """True if the order is to be silent; ``None`` if the form does not decide that."""
         if not (self.starts_silent or self.is_past):
             return None
         return self.at_counter or not (self.send_link or self.notify)
@@ -201,7 +238,10 @@ class OrderForm(EnteredForm, DeliveryDetailsForm, SaleFields):
             recorded=self.recorded_sale(view) if self.records_sale else None,
             is_silent=self.is_silent,
         )
-        if self.paid_now:
+        if self.is_on_tab:
+            if self.customer != WALK_IN:  # it is also priced before its customer is chosen
+                new = new.on_tab()
+        elif self.paid_now:
             method, account = self.counter_payment()
             new = replace(new, payment_method=PaymentMethod(method), paid_into=account)
         if self.at_counter and not self.is_shipped:

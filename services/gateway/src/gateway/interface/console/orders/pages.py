@@ -23,6 +23,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.corrections import is_correctable
 from commerce_agent.domain.services.orders.progress import OrderFacts
+from commerce_agent.domain.services.orders.tender import Tender
 from commerce_agent.domain.services.payments.deposits import is_rest_overdue
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -36,6 +37,7 @@ from gateway.interface.console.forms import Search
 from gateway.interface.console.orders.actions import visible_chat
 from gateway.interface.console.orders.corrections import products_of, requested_items
 from gateway.interface.console.orders.photos import line_photos
+from gateway.interface.console.orders.sale_fields import Tendered
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.shipments.booking import booking_panel
 from gateway.interface.console.view import CurrentView, View
@@ -87,6 +89,7 @@ async def _order_filter(
         cash_in_statuses=True,
         include_tests=tests or bool(customer or search.strip()),
         only_tests=tests,
+        include_opening_balances=bool(customer or search.strip()),
     )
 
 
@@ -173,6 +176,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         is_payable=is_payable,
         offers_link=await view.payments.offers_link(order),
         is_overdue=is_rest_overdue(order, view.shop.timezone, utc_now()),
+        is_past_deadline=order.is_overdue(facts.now),
         has_other_unpaid=len(unpaid) > 1,
         is_correctable=is_correctable(order),
         requested_items=(requested := requested_items(order)),
@@ -192,10 +196,13 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
 
 
 @router.get("/{order_id:uuid}/receipt")
-async def receipt(view: CurrentView, order_id: OrderId) -> Response:
+async def receipt(view: CurrentView, order_id: OrderId, tendered: Tendered = None) -> Response:
     overview = await view.order_overviews.get(view.tenant_id, order_id)
     payments = await receipts_of(view, order_id)
-    return view.fragment("console/orders/receipt.html", overview=overview, payments=payments)
+    tender = Tender.of(overview.order.total, tendered)
+    return view.fragment(
+        "console/orders/receipt.html", overview=overview, payments=payments, tender=tender
+    )
 
 
 @router.get("/{order_id:uuid}/packing-slip")

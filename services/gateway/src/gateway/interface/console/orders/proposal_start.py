@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, Proposa
 from gateway.interface.console.orders.order_form import OrderForm
 from gateway.interface.console.orders.order_start import continue_basket, starting_form
 from gateway.interface.console.view import View
-from gateway.interface.formatting.values import money_input
+from gateway.interface.formatting.values import money_input, quantity
 from gateway.interface.i18n.translations import _
 from shared.kernel.errors import DomainError, Invalid
 
@@ -112,13 +112,27 @@ async def _showable_lines(view: View, proposed: ProposedOrder) -> tuple[Proposed
 def _showable(line: ProposedLine, product: ProductRow | None) -> ProposedLine:
     """Keep what the catalogue lacks: a variant as a custom line, and an option in the note."""
     if product is None:
-        return replace(line, product_id=None, variant_id=None)
-    groups = [replace(group, required=False) for group in product.option_groups]
+        return _as_custom(line)
+    groups = [replace(group, required=False, exactly=None) for group in product.option_groups]
     options: list[OptionRequest] = []
     notes = [line.note]
     for request in line.options:
         try:
             options += requests_for(choose_options(groups, [request]))
         except Invalid:
-            notes.append(request.choice)
+            notes.append(request.label)
     return replace(line, options=tuple(options), note=", ".join(filter(None, notes)))
+
+
+def _as_custom(line: ProposedLine) -> ProposedLine:
+    """Drop a line's variant. A custom line has no unit, so weighed goods become one item."""
+    if not line.unit.is_divisible:
+        return replace(line, product_id=None, variant_id=None)
+
+    return ProposedLine(
+        name=f"{line.name} {quantity(line.quantity, line.unit)}",
+        quantity=1,
+        options=line.options,
+        note=line.note,
+        agreed_price=None if line.agreed_price is None else line.agreed_price * line.quantity,
+    )

@@ -12,11 +12,17 @@ from commerce_agent.application.queries.order_queries import (
     OrderOverviews,
     OrderQueries,
 )
-from commerce_agent.application.services.payments.corrections import NothingToReverse, can_reverse
+from commerce_agent.application.services.payments.corrections import (
+    NothingToReverse,
+    NotNear,
+    can_reverse,
+)
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.receipts import BadReceipt
-from commerce_agent.domain.entities.payment import BadApplication
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import BadApplication, Payment
 from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.payments.near_amounts import near_receipt
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.services.payments.remittances import trace_remittance
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
@@ -34,6 +40,7 @@ from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
+from shared.kernel.money import Money
 
 router = console_router("/console", Scope.PAYMENTS_RECORD)
 
@@ -51,6 +58,7 @@ class ReverseForm(FormModel):
 
 
 class CorrectForm(ReceiptFields):
+    amount: str = Field(default="", max_length=limits.AMOUNT)
     reason: str = Field(default="", max_length=limits.REASON)
 
 
@@ -89,8 +97,7 @@ async def reverse_dialog(
     receipts = filter(can_reverse, await receipts_of(view, order_id))
     if (found := next((each for each in receipts if payment in (None, each.id)), None)) is None:
         raise NothingToReverse
-    overviews = await view.order_overviews.get_many(view.tenant_id, list(found.order_ids))
-    orders = {order_id: overview.order for order_id, overview in overviews.items()}
+    orders = await _orders_of(view, found)
     remittance = trace_remittance(found, orders)
     remitted = any(orders[key].collected_at for key in found.remitted or ())
     owing = [key for key in found.applied if remittance.of_customer[key] or not remitted]
@@ -123,9 +130,12 @@ async def reverse_payment(
 async def correct_dialog(
     view: CurrentView, payment_id: PaymentId, payment_queries: Service[SqlPaymentQueries]
 ) -> Response:
+    payment = await payment_queries.get(view.tenant_id, payment_id)
     return view.fragment(
         "console/orders/dialogs/correct_payment.html",
-        payment=await payment_queries.get(view.tenant_id, payment_id),
+        payment=payment,
+        received=Money(payment.balance.captured, payment.balance.currency),
+        near=near_receipt(payment, await _orders_of(view, payment)),
         accounts=await account_names(view),
     )
 
@@ -139,6 +149,7 @@ async def correct(
     manual_payments: Service[ManualPaymentService],
 ) -> Response:
     wrong = await payment_queries.get(view.tenant_id, payment_id)
+    amount = parse_money("amount", form.amount, wrong.balance.currency) if form.amount else None
     try:
         await manual_payments.correct(
             view.tenant_id,
@@ -148,7 +159,10 @@ async def correct(
             paid_into=form.account,
             paid_at=form.moment(view, unless=wrong.paid_at or wrong.created_at),
             reason=form.reason,
+            amount=amount,
         )
+    except NotNear as error:
+        raise FieldError("amount", error_message(error)) from error
     except BadReceipt as error:
         raise FieldError(str(error.data["field"]), error_message(error)) from error
     return done(_("The payment is corrected."))
@@ -214,3 +228,8 @@ async def apply(
         message = _("This order expired and its items have sold out. Add stock, then try again.")
         raise FieldError("", message) from error
     return done(_("The money is used for order %(number)s.", number=order.number))
+
+
+async def _orders_of(view: CurrentView, payment: Payment) -> dict[OrderId, Order]:
+    overviews = await view.order_overviews.get_many(view.tenant_id, list(payment.order_ids))
+    return {order_id: overview.order for order_id, overview in overviews.items()}

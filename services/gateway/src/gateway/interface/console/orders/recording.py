@@ -1,10 +1,12 @@
 """Recording money for one order or several. Money that does not fit leads to a question."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass
-from datetime import date, datetime, time
+from dataclasses import dataclass, replace
+from datetime import date, datetime
 from functools import partial
 from typing import Annotated, Final, Literal
+from urllib.parse import urlencode
+from uuid import UUID
 
 from fastapi import Form
 from pydantic import Field
@@ -16,11 +18,16 @@ from commerce_agent.application.services.payments.booking import AlreadyPaid, Re
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from commerce_agent.domain.services.payments.courier_payouts import is_likely_fee
+from commerce_agent.domain.services.payments.debts import by_age, outstanding_of, reached_by
 from commerce_agent.domain.services.payments.deposits import deposit_shares
+from commerce_agent.domain.services.payments.near_amounts import settles_in_full
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
+from commerce_agent.domain.value_objects.bank_readings import UNKNOWN_TIME
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -28,7 +35,7 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, Undo, done, parse_money
 from gateway.interface.console.orders.pages import receipts_of
-from gateway.interface.console.orders.payout_dialog import PayoutDialog
+from gateway.interface.console.orders.payout_dialog import PayoutDialog, PayoutPrefill
 from gateway.interface.console.pricing.fields import parse_positive
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
@@ -42,11 +49,9 @@ from shared.kernel.money import Money
 router = console_router("/console/orders", Scope.ORDERS_READ)
 
 _MAX_ORDERS: Final = 100
-LIKELY_FEE_PERCENT: Final = 25
-"""A larger shortfall is not offered as a fee. The form's own field takes one."""
 
 Mismatch = Literal["less", "more", "paid", "ended", "sold_out", "voucher"]
-Answer = Literal["part", "fee", "waive", "change", "surplus", "unapplied", "honour"]
+Answer = Literal["part", "fee", "waive", "change", "debts", "surplus", "unapplied", "honour"]
 Recorder = Callable[..., Awaitable[object]]
 """Takes the arguments of `ManualPaymentService.record_many` after the tenant."""
 
@@ -62,7 +67,7 @@ class DatedForm(FormModel):
             return None
         if self.paid_at == utc_now().astimezone(view.zone).date():
             return utc_now()
-        return datetime.combine(self.paid_at, time(12), view.zone)
+        return datetime.combine(self.paid_at, UNKNOWN_TIME, view.zone)
 
 
 class ReceiptFields(DatedForm):
@@ -90,6 +95,8 @@ class RecordForm(ReceiptFields, Answers):
     note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
     allow_overpayment: bool = False
     as_unapplied: bool = False
+    line: UUID | None = None
+    """The bank line that is being recorded, for the form of a courier's payout."""
     receipts: int | None = None
     """How many payments the first order had when the form was drawn: a double tap books once."""
 
@@ -110,6 +117,10 @@ class _Entry:
     """Identifies these figures, as `Answers.asked` does."""
     answers: set[Answer]
     is_unapplied: bool
+    is_near: bool
+    """True if it pays the orders in full, although it may differ from what is due."""
+    pays_in_turn: bool = False
+    """The money pays one order after another, and what it does not reach stays due."""
 
     @property
     def missing(self) -> int:
@@ -136,9 +147,13 @@ class _Entry:
 
 
 @router.get("/{order_id:uuid}/record-payment")
-async def record_dialog(view: CurrentView, order_id: OrderId) -> Response:
+async def record_dialog(
+    view: CurrentView, order_id: OrderId, from_customer: bool = False
+) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
     order = await view.order_queries.get(view.tenant_id, order_id)
+    if order.awaits_payout and view.caller.may(Scope.PAYMENTS_RECORD) and not from_customer:
+        return await PayoutPrefill(view).render_for(order)
     return await render_record_dialog(view, order)
 
 
@@ -147,14 +162,11 @@ async def render_record_dialog(
 ) -> Response:
     """Render the form for an order's payment, filled in from a proposed one if that is given."""
     replacement = await view.order_overviews.find_replacement(order)
-    couriers = await view.receivables.couriers(view.tenant_id) if order.courier_holds else []
-    courier = next((each for each in couriers if each.account_id == order.courier_account_id), None)
     return view.fragment(
         "console/orders/dialogs/record_payment.html",
         order=order,
         is_stray=not order.is_payable or replacement is not None,
         replacement=replacement,
-        courier=courier,
         receipts=len(await receipts_of(view, order.id)),
         proposal=proposal,
         accounts=await account_names(view),
@@ -202,13 +214,13 @@ async def record_shared(
 async def ticked_orders(
     view: View, overviews: OrderOverviews, order_ids: Sequence[OrderId]
 ) -> list[Order]:
-    """Load the orders of the field ``order``. Raises `FieldError`, `OrderNotFound`."""
+    """Load the field ``order``'s orders, oldest first. Raises `FieldError`, `OrderNotFound`."""
     if not order_ids:
         raise FieldError("order", _("Choose at least one order."))
     found = await overviews.get_many(view.tenant_id, order_ids)
     if found.keys() != set(order_ids):
         raise OrderNotFound
-    return [found[each].order for each in dict.fromkeys(order_ids)]
+    return by_age(overview.order for overview in found.values())
 
 
 async def account_names(view: View) -> list[str]:
@@ -224,12 +236,17 @@ async def record_receipt(
     record: Recorder | None = None,
     undo: Undo | None = None,
     paid_at: datetime | None = None,
+    pays_in_turn: bool = False,
 ) -> Response:
     """Book a receipt, or ask what to do with its money. A given ``record`` knows the account.
 
     ``paid_at`` is the time of the money unless the member has chosen another day.
     """
     entry = _read_entry(form, orders)
+    if "debts" in entry.answers:
+        orders = [*orders, *await other_debts(view, orders)]
+    if pays_in_turn or "debts" in entry.answers:
+        entry, orders = _in_turn(entry, orders, form.method)
     if _needs_payments_scope(form.method, entry):
         view.require(Scope.PAYMENTS_RECORD)
     if record is None:
@@ -249,6 +266,20 @@ async def record_receipt(
     return await _ask(view, question, form, orders, entry)
 
 
+async def other_debts(view: View, orders: Sequence[Order]) -> list[Order]:
+    """Return the debts that a surplus on these orders can pay, if the member may see them.
+
+    A debt with a waiting proof of another transfer is left out: any transfer would approve that.
+    """
+    if not view.caller.has_right(Right.MANAGE_ORDERS):
+        return []
+    debts = await view.debts.beside(orders)
+    proofs = await view.payment_checks.of_order(view.tenant_id, orders[0].id)
+    waiting = [row for row in proofs if row.proof.status is ProofStatus.WAITING]
+    same_transfer = {order_id for row in waiting for order_id in row.also_sent_for}
+    return [debt for debt in debts if debt.proof_at is None or debt.id in same_transfer]
+
+
 def _read_entry(form: RecordForm, orders: Sequence[Order]) -> _Entry:
     first = orders[0]
     amount = parse_positive("amount", form.amount, first.currency)
@@ -265,7 +296,20 @@ def _read_entry(form: RecordForm, orders: Sequence[Order]) -> _Entry:
         subject=subject,
         answers=answers,
         is_unapplied=form.as_unapplied or "unapplied" in answers,
+        is_near=settles_in_full(orders, amount + fee, form.method),
     )
+
+
+def _in_turn(
+    entry: _Entry, debts: Sequence[Order], method: ManualMethod
+) -> tuple[_Entry, list[Order]]:
+    """Measure an entry against all the debts, and return those that its money reaches."""
+    paid = entry.amount + entry.fee
+    reached = reached_by(paid, debts)
+    due = outstanding_of(debts).amount
+    if settles_in_full(reached, paid, method):
+        due += paid - outstanding_of(reached).amount
+    return replace(entry, due=due, is_near=False, pays_in_turn=True), reached
 
 
 def _needs_payments_scope(method: ManualMethod, entry: _Entry) -> bool:
@@ -290,7 +334,8 @@ def _receipt_options(
         paid_at=form.moment(view, unless=paid_at or utc_now()) or paid_at,
         paid_into=form.account,
         fee=None if entry.is_unapplied else entry.total_fee,
-        allow_partial=bool(answers & {"part", "waive"}),
+        accept_near=not form.allow_overpayment,
+        allow_partial=entry.pays_in_turn or bool(answers & {"part", "waive"}),
         waive_rest=form.reason if "waive" in answers else "",
         allow_overpayment=form.allow_overpayment or "surplus" in answers,
         as_unapplied=entry.is_unapplied,
@@ -301,8 +346,9 @@ def _receipt_options(
 
 def _claims(orders: Sequence[Order], entry: _Entry) -> Mapping[OrderId, Money | None]:
     """Return each order's share if the money pays deposits. Otherwise booking divides it."""
-    may_be_deposits = not (entry.is_unapplied or entry.settles_shortfall)
-    if may_be_deposits and (shares := deposit_shares(orders, entry.amount + entry.fee)):
+    may_be_deposits = not (entry.is_unapplied or entry.settles_shortfall or entry.is_near)
+    shares = deposit_shares(orders, entry.amount + entry.fee) if may_be_deposits else None
+    if shares and not entry.pays_in_turn:
         return shares
     return dict.fromkeys(order.id for order in orders)
 
@@ -310,7 +356,7 @@ def _claims(orders: Sequence[Order], entry: _Entry) -> Mapping[OrderId, Money | 
 def _recorded_message(entry: _Entry) -> str:
     if entry.is_unapplied:
         return _("Recorded. Refund it, or use it for another order.")
-    if entry.missing > 0 and not entry.settles_shortfall:
+    if entry.missing > 0 and not (entry.is_near or entry.settles_shortfall):
         rest = money(Money(entry.missing, entry.currency))
         return _("Recorded. %(amount)s is still due.", amount=rest)
     return _("The payment is recorded.")
@@ -323,19 +369,36 @@ async def _ask(
     if form.receipts is None:
         receipts = len(await receipts_of(view, orders[0].id))
 
+    debts = await other_debts(view, orders) if question == "more" else []
     return view.fragment(
         "console/orders/dialogs/_question.html",
         question=question,
+        other_debts=outstanding_of(debts) if debts else None,
         orders=orders,
         is_cash=form.method is ManualMethod.CASH,
         due=Money(entry.due, entry.currency),
         difference=Money(abs(entry.missing), entry.currency),
-        may_be_fee=(entry.fee + entry.missing) * 100 <= entry.due * LIKELY_FEE_PERCENT,
+        may_be_fee=is_likely_fee(entry.fee + entry.missing, entry.due),
+        payout_url=_payout_url(form, orders, entry),
         subject=entry.subject,
         answers=entry.answers,
         reason=form.reason,
         receipts=receipts,
     )
+
+
+def _payout_url(form: RecordForm, orders: Sequence[Order], entry: _Entry) -> str | None:
+    """Return the address of the payout's form with these figures, if couriers have the money."""
+    if not all(order.awaits_payout for order in orders):
+        return None
+    values = {
+        "order": [order.id for order in orders],
+        "amount": entry.amount,
+        "day": form.paid_at,
+        "line": form.line,
+    }
+    given = {name: value for name, value in values.items() if value}
+    return f"/console/courier-payouts/new?{urlencode(given, doseq=True)}"
 
 
 async def _book(

@@ -1,5 +1,6 @@
 """The dialog that refunds some of an order's items at what the customer paid for them."""
 
+from collections.abc import Sequence
 from typing import Annotated
 from uuid import UUID
 
@@ -8,15 +9,16 @@ from pydantic import Field
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
 from commerce_agent.application.services.payments.refunds import split_refund
-from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order
+from commerce_agent.domain.entities.order import MAX_LINES, Order, OrderLine
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.refund_shares import quote_refund, refundable
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.ids import LineId, OrderId, PaymentId
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.orders.payments import RefundWayForm
+from gateway.interface.console.orders.quantities import TypedQuantity, steps_by_line
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
@@ -28,8 +30,8 @@ router = console_router("/console/payments/{payment_id:uuid}/refund-items", Scop
 
 class RefundItemsForm(RefundWayForm):
     order: OrderId | None = None
-    line: list[UUID] = Field(default=[], max_length=MAX_LINES)
-    units: list[Annotated[int, Field(ge=0, le=MAX_QUANTITY)]] = []
+    line: list[LineId] = Field(default=[], max_length=MAX_LINES)
+    units: list[TypedQuantity] = []
     shipping: bool = False
     fees: bool = False
     reason: str = Field(default="", max_length=limits.REASON)
@@ -37,8 +39,10 @@ class RefundItemsForm(RefundWayForm):
     refunded: int | None = None
     """The refunded total when the form was drawn, so that a double tap refunds once."""
 
-    def items(self) -> RefundItems:
-        lines = {line: units for line, units in zip(self.line, self.units, strict=False) if units}
+    def items(self, ordered: Sequence[OrderLine] = ()) -> RefundItems:
+        """Read the quantities in the units of the order's lines. Raises `FieldError`."""
+        typed = steps_by_line(self.line, self.units, {line.id: line.unit for line in ordered})
+        lines: dict[UUID, int] = {line_id: steps for line_id, steps in typed.items() if steps}
         return RefundItems(lines=lines, shipping=self.shipping, fees=self.fees)
 
 
@@ -66,7 +70,7 @@ async def preview(
     view: CurrentView, payment_id: PaymentId, form: Annotated[RefundItemsForm, Form()]
 ) -> Response:
     payment, order = await _load(view, payment_id, form.order)
-    shares = quote_refund(order, form.items(), left=order.gross_paid)
+    shares = quote_refund(order, form.items(order.lines), left=order.gross_paid)
     amount = sum(each.amount for each in shares)
     receipts = await view.payment_queries.list(view.tenant_id, order_id=order.id)
     paying = [each for each in receipts.data if order.id in each.gross_applied]
@@ -87,12 +91,12 @@ async def preview(
 async def refund_items(
     view: CurrentView, payment_id: PaymentId, form: Annotated[RefundItemsForm, Form()]
 ) -> Response:
-    view.caller.require_right(Right.REFUND)
+    _payment, order = await _load(view, payment_id, form.order)
     try:
         payment = await view.payments.refund(
             view.tenant_id,
             payment_id,
-            items=form.items(),
+            items=form.items(order.lines),
             reason=form.reason,
             actor=view.caller.name,
             by_hand=form.by_hand,

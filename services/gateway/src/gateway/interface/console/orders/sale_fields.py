@@ -2,8 +2,9 @@
 
 from dataclasses import replace
 from datetime import date, datetime, timedelta
-from typing import Final
+from typing import Annotated, Final, TypeAlias
 
+from fastapi import Query
 from pydantic import Field, NaiveDatetime
 
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
@@ -12,7 +13,13 @@ from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, BadDeal, DealTerms
 from gateway.domain.entities.api_key import Right, Scope
-from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
+from gateway.interface.console.forms import (
+    MAX_TYPED_AMOUNT,
+    FieldError,
+    FormModel,
+    errors_on,
+    parse_money,
+)
 from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
@@ -20,6 +27,9 @@ from shared.kernel.clock import utc_now
 
 _YEAR: Final = timedelta(days=366)
 _CLOCK_SKEW: Final = timedelta(minutes=5)
+
+Tendered: TypeAlias = Annotated[int | None, Query(ge=0, lt=MAX_TYPED_AMOUNT)]
+"""The cash given for a sale that was just made, in minor units."""
 
 
 class SaleFields(FormModel):

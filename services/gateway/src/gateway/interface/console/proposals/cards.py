@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Final, NamedTuple
 
-from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.proposals.reviews import ProposalReview
 from commerce_agent.domain.entities.proposals.content import ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalWaits
@@ -19,7 +18,6 @@ from gateway.interface.console.delivery.warnings import warning_texts
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.view import View
 from gateway.interface.i18n.errors import error_message
-from gateway.interface.i18n.translations import _
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import Forbidden
 from shared.kernel.ids import ConversationId
@@ -46,13 +44,6 @@ class ProposalCard:
     @property
     def obstacle(self) -> str:
         error = self.review.obstacle
-        if isinstance(error, OutOfStock):
-            lines = self.review.order.lines if self.review.order else ()
-            sku = error.data["sku"]
-            name = next((line.name for line in lines if line.sku == sku), sku)
-            return _(
-                "Not enough stock of %(sku)s: %(available)s left.", **error.data | {"sku": name}
-            )
         return error_message(error) if error else ""
 
     @property
@@ -76,7 +67,9 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
     listed = await view.proposal_queries.list(view.tenant_id, conversation_id=conversation_id)
     if not listed.data:
         return []
-    reviews = await view.proposals.reviews.of_chat(view.tenant_id, conversation_id)
+    reviews = await view.proposals.reviews.of_chat(
+        view.tenant_id, conversation_id, corrects_stock=True
+    )
     quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
     accounts = await account_names(view)
     return [

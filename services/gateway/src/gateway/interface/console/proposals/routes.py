@@ -29,13 +29,18 @@ from gateway.application.services.conversations.proposal_rights import (
 )
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FormModel, done
-from gateway.interface.console.orders.new_order import stock_errors
+from gateway.interface.console.forms import done
 from gateway.interface.console.orders.recording import (
     RecordForm,
     record_receipt,
     render_record_dialog,
     require_account,
+)
+from gateway.interface.console.orders.shortages import (
+    ShortageFields,
+    StockError,
+    not_saved_text,
+    stock_errors,
 )
 from gateway.interface.console.proposals.cards import load_cards
 from gateway.interface.console.routing import console_router
@@ -53,7 +58,7 @@ router = console_router("/console/proposals", Scope.CONVERSATIONS_WRITE)
 _CHATS_PER_PAGE: Final = 10
 
 
-class AcceptForm(FormModel):
+class AcceptForm(ShortageFields):
     total: int | None = None
     is_handed_over: bool = False
     stated_total: int | None = None
@@ -117,6 +122,11 @@ async def accept_proposal(
     form: Annotated[AcceptForm, Form()],
     proposals: Service[ProposalService],
 ) -> Response:
+    corrects_stock = False
+    if form.short_sku:
+        review = await proposals.review(view.tenant_id, proposal_id, corrects_stock=True)
+        corrects_stock = form.has_warned_of(review.shortages)
+
     acceptance = Acceptance(
         actor=view.caller.name,
         authorize=partial(require_may_accept, view.caller),
@@ -128,12 +138,15 @@ async def accept_proposal(
         method=form.method,
         paid_into=form.paid_into or None,
         notify=form.notify,
+        corrects_stock=corrects_stock,
     )
     try:
         with stock_errors():
             proposal = await proposals.accept(view.tenant_id, proposal_id, acceptance)
     except (ProposalTotalChanged, PossibleDuplicate) as error:
         return done(error_message(error))  # unlike a refusal, this draws the changed card
+    except StockError:
+        return done(not_saved_text())
     messages = {
         ProposalKind.ORDER: _("The order is recorded."),
         ProposalKind.PAYMENT: _("The payment is recorded."),

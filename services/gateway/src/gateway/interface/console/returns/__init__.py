@@ -1,5 +1,5 @@
 """The console's pages for returns and exchanges."""
 
-from gateway.interface.console.returns import pages, policy, steps
+from gateway.interface.console.returns import counter, pages, policy, steps
 
-routers = (pages.router, steps.router, policy.router)
+routers = (pages.router, counter.router, steps.router, policy.router)

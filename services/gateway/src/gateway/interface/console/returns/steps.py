@@ -1,6 +1,6 @@
 """Console actions on a return: start it, decide it, receive its parcel, and replace or refund."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import Annotated, Any, Literal
 
@@ -13,13 +13,26 @@ from commerce_agent.application.services.payments.refunds import split_refund
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.order_return import ReturnReason
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, ReturnId, VariantId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
+from gateway.interface.console.forms import (
+    FieldError,
+    FormModel,
+    done,
+    errors_on,
+    parse_money,
+    parse_step_price,
+)
 from gateway.interface.console.orders.pages import receipts_of
 from gateway.interface.console.orders.payments import RefundWayForm
+from gateway.interface.console.orders.quantities import (
+    TypedQuantity,
+    parse_row_steps,
+    steps_by_line,
+)
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
@@ -33,7 +46,7 @@ class LinesForm(FormModel):
     """A form whose lists have one entry for each ``line``."""
 
     line: list[LineId] = Field(default=[], max_length=MAX_LINES)
-    units: list[Annotated[int, Field(ge=0)]] = []
+    units: list[TypedQuantity] = []
     wanted: list[VariantId | Literal[""]] = []
 
 
@@ -44,21 +57,21 @@ class RequestForm(LinesForm):
     reason: list[ReturnReason | Literal[""]] = []
     note: str = ""
 
-    def items(self) -> list[ReturnItem]:
+    def items(self, units: Mapping[LineId, Unit] | None = None) -> list[ReturnItem]:
         items = []
-        for line, units, reason, wanted in zip(
-            self.line, self.units, self.reason, self.wanted, strict=False
-        ):
-            if units and reason:
+        rows = zip(self.line, self.units, self.reason, self.wanted, strict=False)
+        for row, (line, typed, reason, wanted) in enumerate(rows):
+            steps = parse_row_steps("units", row, typed, (units or {}).get(line, NO_UNIT))
+            if steps and reason:
                 item = ReturnItem(
                     line_id=line,
-                    quantity=units,
+                    quantity=steps,
                     reason=reason,
                     note=self.note,
                     wanted_variant_id=wanted or None,
                 )
                 items.append(item)
-            elif units or reason or wanted:
+            elif steps or reason or wanted:
                 raise FieldError("", _("Each item that comes back needs a quantity and a reason."))
         return items
 
@@ -69,14 +82,14 @@ class DecisionForm(LinesForm):
     answer: str = ""
     version: int | None = None
 
-    def terms(self, view: View) -> dict[str, Any]:
+    def terms(self, view: View, units: Mapping[LineId, Unit] | None = None) -> dict[str, Any]:
         chosen = zip(self.line, self.wanted, strict=False)
         currency = view.shop.currency
-        prices = {
-            line: parse_money("unit_price", text, currency).amount
-            for line, text in zip(self.line, self.unit_price, strict=False)
-            if text.strip()
-        }
+        prices = {}
+        for row, (line, text) in enumerate(zip(self.line, self.unit_price, strict=False)):
+            if text.strip():
+                unit = (units or {}).get(line, NO_UNIT)
+                prices[line] = parse_step_price(f"unit_price/{row}", text, currency, unit).amount
         if prices:
             view.caller.require_right(Right.DISCOUNT)
         return {
@@ -103,17 +116,22 @@ async def request_dialog(
         reasons=list(ReturnReason),
         order=placed,
         left=await returns.returnable(view.tenant_id, order),
-        products=await _on_sale(view, (each.product_id for each in placed.lines)),
+        products=await products_on_sale(view, (each.product_id for each in placed.lines)),
     )
 
 
 @router.post("/new")
 async def request(
-    view: CurrentView, form: Annotated[RequestForm, Form()], returns: Service[ReturnService]
+    view: CurrentView,
+    form: Annotated[RequestForm, Form()],
+    returns: Service[ReturnService],
+    order_queries: Service[OrderQueries],
 ) -> Response:
+    order = await order_queries.get(view.tenant_id, form.order)
+    items = form.items({line.id: line.unit for line in order.lines})
     with errors_on("note", BadText):
         made = await returns.request(
-            view.tenant_id, form.order, form.items(), actor=view.caller.name, return_id=form.key
+            view.tenant_id, form.order, items, actor=view.caller.name, return_id=form.key
         )
     return done(_("The request is recorded."), go_to=f"{router.prefix}/{made.id}")
 
@@ -127,7 +145,7 @@ async def approve_dialog(
     return view.fragment(
         "console/returns/approve.html",
         amounts=await returns.quote(view.tenant_id, return_id),
-        products=await _on_sale(
+        products=await products_on_sale(
             view, (each.product_id for line in lines for each in (line, line.wanted) if each)
         ),
         **values,
@@ -138,7 +156,7 @@ async def approve_dialog(
 async def quote(
     view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
 ) -> Response:
-    terms = form.terms(view)
+    terms = form.terms(view, await _units_of(view, return_id))
     amounts = await returns.quote(view.tenant_id, return_id, **terms)
     values = await _load(view, return_id)
     return view.fragment("console/returns/_amounts.html", amounts=amounts, **values)
@@ -148,6 +166,7 @@ async def quote(
 async def approve(
     view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
 ) -> Response:
+    terms = form.terms(view, await _units_of(view, return_id))
     with errors_on("answer", BadText):
         await returns.approve(
             view.tenant_id,
@@ -155,7 +174,7 @@ async def approve(
             actor=view.caller.name,
             answer=form.answer,
             expected_version=form.version,
-            **form.terms(view),
+            **terms,
         )
     return done(_("The return is approved."))
 
@@ -197,7 +216,7 @@ async def receive(
     form: Annotated[LinesForm, Form()],
     returns: Service[ReturnService],
 ) -> Response:
-    written_off = dict(zip(form.line, form.units, strict=False))
+    written_off = steps_by_line(form.line, form.units, await _units_of(view, return_id))
     await returns.receive(
         view.tenant_id, return_id, actor=view.caller.name, written_off=written_off
     )
@@ -264,6 +283,13 @@ async def _load(view: View, return_id: ReturnId) -> dict[str, Any]:
     return {"order_return": found, "order": order}
 
 
-async def _on_sale(view: View, product_ids: Iterable[ProductId]) -> dict[ProductId, ProductRow]:
+async def _units_of(view: View, return_id: ReturnId) -> dict[LineId, Unit]:
+    loaded = await _load(view, return_id)
+    return {line.line_id: line.unit for line in loaded["order_return"].lines}
+
+
+async def products_on_sale(
+    view: View, product_ids: Iterable[ProductId]
+) -> dict[ProductId, ProductRow]:
     products = await view.product_queries.get_many(view.tenant_id, list(set(product_ids)))
     return {each.id: each for each in for_sale(products)}

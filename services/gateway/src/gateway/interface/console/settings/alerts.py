@@ -64,16 +64,21 @@ async def alerts_page(view: CurrentView) -> Response:
 
 @router.post("")
 async def save_preferences(view: CurrentView, form: Annotated[PreferencesForm, Form()]) -> Response:
+    alerts = view.alert_settings
+    member = view.session.session.user_id
     with errors_on("phone", BadPhone):
-        saved = await view.alert_settings.set_preferences(
+        saved = await alerts.set_preferences(
             view.tenant_id,
-            view.session.session.user_id,
+            member,
             kinds=form.kinds,
             phone=form.phone,
             language=current_language.get(),
         )
-    if await view.alert_settings.customer_with(view.tenant_id, saved.phone):
+
+    if await alerts.customer_with(view.tenant_id, saved.phone):
         return done(_("Saved, but this is a customer's number: their messages are now ignored."))
+    if saved.phone and not await alerts.devices(view.tenant_id, member):
+        return done(_("Saved. Turn on alerts for this device too, to hear of an outage."))
     return done(_("Saved"), go_to=after_step(view))
 
 

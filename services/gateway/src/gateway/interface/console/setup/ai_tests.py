@@ -57,11 +57,16 @@ async def tests_page(
     paid = [(model, test) for model, test in plays if model and model.provider.is_remote]
     counts = [(await estimate_prices(model), len(test.messages)) for model, test in paid]
     compared = [saved, tried] if trial and trial.model and saved and tried else []
+
+    results = run.results if run else ()
+    outcomes = (outcome for result in results for outcome in (result.before, result.outcome))
+    endings = [test.expected for test in every] + [outcome.found for outcome in outcomes if outcome]
     return await view.page(
         "console/ai_tests/page.html",
         tests=every,
         run=run,
-        results={each.test_id: each for each in run.results} if run else {},
+        results={result.test_id: result for result in results},
+        units=await tests.units_in(view.tenant_id, endings),
         trial=trial,
         tried=tried,
         compared=[(model, await estimate_100_chats(view, model)) for model in compared],

@@ -27,7 +27,7 @@ class ModeForm(FormModel):
 
 @dataclass(frozen=True, slots=True)
 class ModeFacts:
-    """What the choice depends on."""
+    """The facts on which the choice depends."""
 
     has_demo_model: bool
     has_hours: bool

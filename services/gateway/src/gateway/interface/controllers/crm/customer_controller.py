@@ -222,6 +222,8 @@ async def update_customer(
     sets_mode = "ai_mode" in changes
     mode = changes.pop("ai_mode", None)
     async with all_or_nothing():
+        if sets_mode and modes:
+            await modes.lock_chats(tenant, customer_id)
         customer = await customers.update(tenant, customer_id, **changes, expected_version=expected)
         if sets_mode and caller and modes:
             caller.require_of_member(Scope.CHANNELS_WRITE)

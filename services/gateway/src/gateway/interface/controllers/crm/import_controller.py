@@ -16,6 +16,7 @@ from commerce_agent.application.services.imports.runner import ImportReport
 from commerce_agent.application.services.imports.undo import UndoReport
 from commerce_agent.domain.services.imports.changes import SkipReason
 from commerce_agent.domain.services.imports.number_format import NumberFormat
+from commerce_agent.domain.services.imports.readiness import Obstacle
 from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container, provider
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
@@ -58,7 +59,10 @@ class ImportWarningResponse(ResponseBody):
     - Prices: `zero_price`, `low_price`, `large_price_change`, `price_read_as_thousands`,
       `other_price_read` (another sales channel's price), `sale_end_assumed`, `sale_not_imported`.
     - Stock: `no_stock`, `negative_stock`, `stock_not_tracked`, `stock_not_imported`, `stock_kept`,
-      `stock_moved`, `undated_export`.
+      `stock_moved`, `undated_export`, `not_counted`, `count_not_imported`,
+      `pack_stock_not_imported`.
+    - Suggestions and units: `price_chosen` (several columns hold amounts), `unit_not_imported`,
+      `figure_without_unit`, `sold_whole`.
     - Cells that were left out: `pictures_not_imported`, `weight_not_imported`, `cost_not_imported`,
       `term_not_imported`, `status_not_read`.
     - Contacts: `phones_not_imported`, `not_a_mobile_number`, `phone_rounded`.
@@ -100,6 +104,12 @@ class ImportRepairResponse(ImportWarningResponse):
     after: str = Field(description="Its repaired form; empty if the repair rewrites no cell.")
 
 
+class ImportReadinessResponse(ResponseBody):
+    products: int = Field(description="The products of the valid rows.")
+    orderable: int = Field(description="Those that a customer can order after the import.")
+    obstacles: dict[Obstacle, int] = Field(description="The others, by what stops them.")
+
+
 class ImportResponse(ResponseBody):
     applied: bool = Field(
         description=(
@@ -125,10 +135,16 @@ class ImportResponse(ResponseBody):
     sheet: str | None = Field(
         default=None, description="The sheet that was read, if the file is a workbook."
     )
-    header_row: int = Field(default=1, description="0 for a vCard file.")
+    header_row: int = Field(default=1, description="0 for a vCard file or plain text.")
     columns_read: list[ColumnReadResponse] = []
     columns_not_read: list[SkippedResponse] = []
     sheets_not_read: list[SkippedResponse] = []
+    suggestions: list[ColumnReadResponse] = Field(
+        default=[], description="The columns that `accept_suggestions=true` chose by their cells."
+    )
+    readiness: ImportReadinessResponse | None = Field(
+        default=None, description="Null for customers."
+    )
 
 
 class UndoSkippedResponse(ResponseBody):
@@ -156,12 +172,13 @@ router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", route_class=ApiRoute)
 
 DryRun = Annotated[bool, Query(description="Report what would happen without changing anything.")]
 AllOrNothing = Annotated[bool, Query(description="Import nothing if any row is invalid.")]
-SHEET_BODY = file_body(
+SHEET_TYPES = (
     *(form.media_type for form in SheetFormat),
     "application/vnd.ms-excel",
     "application/vnd.oasis.opendocument.spreadsheet",
     "text/vcard",
 )
+SHEET_BODY = file_body(*SHEET_TYPES)
 
 
 async def import_options(
@@ -198,9 +215,20 @@ async def product_import_options(
     repair: Annotated[
         bool, Query(description="Make the repairs that `repairs` lists, each with a warning.")
     ] = False,
+    accept_suggestions: Annotated[
+        bool,
+        Query(
+            description="Take what the console preselects: columns chosen by their cells, units, "
+            "options, plain text, and no counting of new variants without a stock figure."
+        ),
+    ] = False,
 ) -> ImportOptions:
     settings = get_container(request).settings.http
-    options = replace(options, detects_sale_prices=settings.import_detects_sale_prices)
+    options = replace(
+        options,
+        detects_sale_prices=settings.import_detects_sale_prices,
+        accepts_suggestions=accept_suggestions,
+    )
     return replace(options, repairs=tuple(Repair)) if repair else options
 
 

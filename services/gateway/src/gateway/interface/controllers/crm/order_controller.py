@@ -96,9 +96,13 @@ async def place_order(
     """Create and confirm an order in one step. It replaces the customer's basket.
 
     Returns the errors of adding an item, `show` and `confirm`, and then changes nothing.
+    With `on_tab`, it needs the scope `payments:record` too.
     """
     container = get_container(request)
     new = body.new_order()
+    if body.on_tab:
+        caller.require(Scope.PAYMENTS_RECORD)
+        new = new.on_tab()
     if body.shipping_service is not None and new.delivery.method is DeliveryMethod.SHIPPING:
         offer = await container.shipping.offer(
             tenant, new.delivery, new.items, customer_id=new.customer_id, is_for_staff=True
@@ -122,7 +126,7 @@ async def export_orders(
     `payment_reference` and `recorded_by` are those of a paid order's largest payment, and
     `payments` lists them all. The `booked_` columns cover all days. `received`, `refunded` and
     `unapplied` are those of the receipts entered on the order, so a shared transfer stands on one
-    of its orders.
+    of its orders. Opening balances are therefore always included.
     """
     caller.require_right(Right.EXPORT)
     await audit_export(request, caller, tenant, ExportKind.ORDERS)

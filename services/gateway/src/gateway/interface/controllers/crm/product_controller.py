@@ -1,5 +1,6 @@
 """Routes for the catalogue: products, variants, prices and stock."""
 
+from dataclasses import replace
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
@@ -115,11 +116,12 @@ async def update_many_variants(
 ) -> VariantBulkResponse:
     """Set the price, sale or stock of up to 500 variants, by SKU. If one is refused, none changes.
 
-    A price or a sale needs the scope `products:write`. Returns 404 `variant_not_found` for an
-    unknown SKU.
+    A price, a sale or a stock mode needs the scope `products:write`. Returns 404
+    `variant_not_found` for an unknown SKU.
     """
     changes = [each.change() for each in body.variants]
-    if caller is not None and any(each.price or each.sale is not ... for each in changes):
+    sets_terms = any(each.price or each.stock_mode or each.sale is not ... for each in changes)
+    if caller is not None and sets_terms:
         caller.require(Scope.PRODUCTS_WRITE)
     changed = await variants.change_many(tenant, changes, body.stock_reason)
     return VariantBulkResponse.model_validate({"variants": changed})
@@ -270,8 +272,8 @@ async def update_variant(
 ) -> Product:
     """Update a variant's price, sale, stock on hand, name, weight, attributes or active state.
 
-    The scope `stock:write` allows only `on_hand` and `stock_reason`; anything else needs
-    `products:write`.
+    The scope `stock:write` allows only `on_hand`, `stock_reason` and `sold_out_today`; anything
+    else needs `products:write`.
     Returns 409 `stock_below_reserved` if the stock would fall below what orders have reserved, and
     422 `currency_mismatch` if the price is not in the shop's currency.
 
@@ -279,7 +281,7 @@ async def update_variant(
     `sale` returns 422 unless its price is below the regular one and its last day is not over.
     """
     changes = body.changes()
-    if caller is not None and changes.keys() - {"on_hand", "stock_reason"}:
+    if caller is not None and changes.keys() - {"on_hand", "stock_reason", "sold_out_today"}:
         caller.require(Scope.PRODUCTS_WRITE)
     if body.price is not None:
         current = (await products.get(tenant, product_id)).variant(variant_id).price
@@ -290,6 +292,11 @@ async def update_variant(
         changes["quantity_prices"] = [each.step() for each in body.quantity_prices]
     if body.sale is not None:
         changes["sale"] = body.sale.sale()
+    if body.unit is not None:
+        stored = await products.get(tenant, product_id)
+        changes["unit"] = replace(stored.variant(variant_id).unit, **body.unit.changes())
+    if body.pack is not None:
+        changes["pack"] = body.pack.pack()
     if body.attributes:
         changes["attribute_changes"] = changes.pop("attributes")
     product = await products.update_variant(

@@ -25,6 +25,7 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
+from gateway.interface.schemas.conversations import ExpandAnywhere
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -86,6 +87,7 @@ class QuickReplyResponse(ResponseBody):
 
 class ExpandBody(RequestBody):
     text: Annotated[str, Field(min_length=1, max_length=limits.MESSAGE)]
+    expand_anywhere: ExpandAnywhere = False
     conversation_id: ConversationId | None = Field(
         default=None, description="The conversation whose customer fills the variables."
     )
@@ -164,9 +166,13 @@ async def suggest_quick_replies(
 async def expand_quick_reply(
     body: ExpandBody, tenant: Reader, caller: CurrentCaller, replies: Service[QuickReplyService]
 ) -> ExpandedTextResponse:
-    """Expand the shortcut at the start of a text, without sending anything."""
+    """Expand a text's leading shortcut, or all of its shortcuts, without sending anything."""
     expanded = await replies.expand(
-        tenant, body.text, staff=caller.name, conversation_id=body.conversation_id
+        tenant,
+        body.text,
+        staff=caller.name,
+        conversation_id=body.conversation_id,
+        anywhere=body.expand_anywhere,
     )
     return ExpandedTextResponse.model_validate(expanded)
 

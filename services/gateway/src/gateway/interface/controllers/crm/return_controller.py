@@ -7,6 +7,9 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Request, Response
 
 from commerce_agent.application.queries.return_queries import ReturnQueries
+from commerce_agent.application.services.returns.counter_returns import (
+    CounterReturnService,
+)
 from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId, ReturnId
@@ -26,6 +29,7 @@ from gateway.interface.schemas.common import (
     set_etag,
 )
 from gateway.interface.schemas.returns import (
+    CounterReturnCreate,
     ReturnableResponse,
     ReturnAmountsResponse,
     ReturnApproval,
@@ -87,6 +91,23 @@ async def request_return(
     """
     items = [each.item() for each in body.items]
     return await returns.request(tenant, body.order_id, items, actor=caller.name)
+
+
+@router.post("/counter", status_code=201, response_model=ReturnResponse, responses=errors(409))
+async def return_at_counter(
+    body: CounterReturnCreate,
+    tenant: Writer,
+    caller: CurrentCaller,
+    returns: Service[CounterReturnService],
+) -> Return:
+    """Take items back and refund or replace them, in one step.
+
+    Returns the errors of the single steps, and then changes nothing. The customer gets no message
+    about those steps. Send an `Idempotency-Key`, or a retry takes back further units.
+    """
+    check = partial(caller.require_right, Right.REFUND)
+    new = body.counter_return()
+    return await returns.complete(tenant, new, actor=caller.name, check_payout=check)
 
 
 @router.get("/policy")

@@ -32,21 +32,42 @@ class JobCreate(RequestBody):
     config_name: Name = Field(default="default-smart", description="The LLM configuration to use.")
     template_name: Name = Field(
         default="default-assistant",
-        description="The system prompt template, for `pipeline: single`.",
+        description=(
+            "The system prompt template. `multi` ignores it, because each agent has its own: see "
+            "`agent_config_name`."
+        ),
     )
     pipeline: Pipeline = Field(
         default=Pipeline.SINGLE,
         description=(
-            "`single`: one model call. `multi`: moderation, a router, and the agent that the "
-            "router chooses."
+            "`single`: one model call. `multi`: a router and the agent that it chooses, after "
+            "moderation if the job `needs_moderation`."
         ),
     )
     context: JsonObject = Field(
         default_factory=dict,
         description="For `multi`: `is_followup`, `history`, and any other context for the agents.",
     )
-    needs_moderation: bool = Field(
-        default=False, description="Run moderation first. Only for `multi`."
+    needs_moderation: bool | None = Field(
+        default=None,
+        description=(
+            "Run moderation first. Only for `multi`. Defaults to JOB_DEFAULT_NEEDS_MODERATION, "
+            "which is false unless the operator sets it."
+        ),
+    )
+    agent_config_name: Name | None = Field(
+        default=None,
+        description=(
+            "The agent configurations to use. Only for `multi`. Defaults to those named like "
+            "`config_name`. `default` supplies the missing types."
+        ),
+    )
+    fallback_on_error: bool = Field(
+        default=False,
+        description=(
+            "Let the fallback agent answer when a provider's error would fail the job. Content "
+            "that a provider refuses then never reaches that agent. Only for `multi`."
+        ),
     )
     variables: JsonObject = Field(
         default_factory=dict, description="Values for the template's placeholders."

@@ -4,9 +4,29 @@ const $ = (id) => document.getElementById(id);
 
 function showCount() {
   const cookie = document.cookie.match(/(?:^|; )basket=([^;]*)/)?.[1] ?? "";
-  const count = [...cookie.matchAll(/:(\d+)/g)].reduce((sum, [, units]) => sum + Number(units), 0);
+  // "~" marks goods by weight or length, of which any quantity is one item.
+  const entries = [...cookie.matchAll(/:(\d+)|~/g)];
+  const count = entries.reduce((sum, [, units]) => sum + Number(units ?? 1), 0);
   $("count").textContent = count;
   $("count").hidden = !count;
+}
+
+function showUnit(form, name, steps) {
+  form.querySelector(".buy .stepper").dataset.unitSteps = steps;
+  form.querySelector(".buy .unit").textContent = name;
+  for (const suffix of form.querySelectorAll("[data-per]")) {
+    suffix.textContent = name && steps > 1 ? `/${name}` : "";
+  }
+}
+
+// Moves to the next quarter, half or whole: the smallest of them that the unit is sold in.
+function stepFraction(input, direction) {
+  const parts = [4, 2, 1].find((count) => input.parentElement.dataset.unitSteps % count === 0);
+  const typed = (Number(input.value.replace(",", ".")) || 0) * parts;
+  const next = direction > 0 ? Math.floor(typed) + 1 : Math.ceil(typed) - 1;
+  if (next < 1) return;
+  const language = document.documentElement.lang;
+  input.value = (next / parts).toLocaleString(language, { useGrouping: false });
 }
 
 function followChoices(form, variants) {
@@ -34,9 +54,14 @@ function followChoices(form, variants) {
       note.hidden = note.dataset.sale !== String(common("sale") ?? "any");
     }
     $("add").disabled = !found.some((each) => each.available);
-    $("add").textContent = $("add").dataset[$("add").disabled ? "soldOut" : "add"];
-    for (const list of form.querySelectorAll("[data-steps]")) {
-      list.hidden = Number(list.dataset.steps) !== common("steps");
+    const { add, soldOut } = $("add").dataset;
+    $("add").textContent = $("add").disabled ? (common("soldOut") ?? soldOut) : add;
+    showUnit(form, common("unit") ?? "", common("unitSteps") ?? 1);
+    for (const count of form.querySelectorAll(".option .stepper input")) {
+      count.disabled = !count.closest(".option").querySelector(":checked");
+    }
+    for (const list of form.querySelectorAll("[data-terms]")) {
+      list.hidden = Number(list.dataset.terms) !== common("terms");
     }
     const image = common("image");
     if (image !== null && image !== shownImage) {
@@ -53,7 +78,9 @@ function followChoices(form, variants) {
 for (const button of document.querySelectorAll("[data-step]")) {
   button.addEventListener("click", () => {
     const input = button.parentElement.querySelector("input");
-    input.stepUp(Number(button.dataset.step));
+    const direction = Number(button.dataset.step);
+    if (input.type === "number") input.stepUp(direction);
+    else stepFraction(input, direction);
     input.dispatchEvent(new Event("change", { bubbles: true }));
   });
 }

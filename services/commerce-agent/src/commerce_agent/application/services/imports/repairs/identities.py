@@ -93,7 +93,7 @@ class IdentityPlan:
             example = f"{group[0].name}: {', '.join(filter(None, values))}"
             codes = Counter(listing.code for listing in group)
             for listing, value in zip(group, values, strict=True):
-                is_accepted = self._repairs.ask(
+                is_accepted = column.is_unit or self._repairs.ask(
                     Repair.VARIANT_COLUMN, listing.number, example, column=column.name
                 )
                 if is_accepted:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from commerce_agent.application.services.imports.columns import Column
+from commerce_agent.application.services.imports.fields import UNIT_FIELDS
 from commerce_agent.application.services.imports.rows import Row, Rows
 from commerce_agent.application.services.imports.table import DateText, FailedFormula
 from commerce_agent.domain.services.imports.cells import read_text
@@ -25,11 +26,19 @@ class VariantColumn:
     name: str
     values: Mapping[int, str]
     """By row number, for the rows whose names repeat."""
+    is_unit: bool = False
+    """It is read as the unit, so it names variants without a repair."""
 
 
 def find_variant_column(rows: Rows, groups: Sequence[Sequence[int]]) -> VariantColumn | None:
     """Return the column of labels that separates the most rows within ``groups`` of row numbers."""
-    unread = [column for column in rows.columns if column.is_unread and column.index in rows.filled]
+    is_export = rows.fields >= UNIT_FIELDS
+    unread = [
+        column
+        for column in rows.columns
+        if column.index in rows.filled
+        if column.is_unread or (column.field == "unit" and not is_export)
+    ]
     if not unread or not groups:
         return None
     repeated = {number for group in groups for number in group}
@@ -45,8 +54,8 @@ def find_variant_column(rows: Rows, groups: Sequence[Sequence[int]]) -> VariantC
                     values[column][row.number] = text
 
     scores = {column: _score(values[column], samples[column], groups) for column in unread}
-    best = max(unread, key=lambda c: (scores[c], -len(set(samples[c])), -c.index))
-    return VariantColumn(best.name, values[best]) if scores[best] else None
+    best = max(unread, key=lambda c: (scores[c], bool(c.field), -len(set(samples[c])), -c.index))
+    return VariantColumn(best.name, values[best], bool(best.field)) if scores[best] else None
 
 
 def _text(row: Row, column: Column) -> str:

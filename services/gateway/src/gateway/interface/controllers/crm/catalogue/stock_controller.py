@@ -11,7 +11,7 @@ from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.services.stock import ReceivedGoods, StockService
 from commerce_agent.domain.entities.catalogue.variant import MAX_STOCK
-from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
@@ -28,6 +28,7 @@ from gateway.interface.schemas.common import (
     page_of,
 )
 from gateway.interface.schemas.money import AmountInput
+from gateway.interface.schemas.units import ShownUnit, UnitBody
 from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
 
@@ -50,6 +51,8 @@ class StockLevelResponse(ResponseBody):
     low_stock_at: int | None = Field(description="Null if the shop's limit applies.")
     is_low: bool
     cost: UnitCost
+    stock_mode: StockMode = StockMode.COUNTED
+    unit: ShownUnit = UnitBody()
 
 
 class StockMovementResponse(ResponseBody):
@@ -69,6 +72,7 @@ class StockMovementResponse(ResponseBody):
     lost: int = Field(description="The units that a count lost; negative if it found them again.")
     cost: UnitCost
     created_at: datetime
+    unit: ShownUnit = UnitBody()
 
 
 class ReceivedGoodsBody(RequestBody):
@@ -88,7 +92,9 @@ class GoodsReceiptResponse(ResponseBody):
 
 
 class StockSettingsBody(RequestBody):
-    low_stock_at: OnHand | None = Field(description="For variants without a limit; null for none.")
+    low_stock_at: OnHand | None = Field(
+        description="Whole units, for variants without a limit; null for none."
+    )
 
 
 @router.get("/stock")
@@ -146,7 +152,7 @@ async def receive_goods(
 ) -> GoodsReceiptResponse:
     """Add delivered units to the stock. A `cost` needs `products:write`.
 
-    Returns 409 `stock_not_tracked` for a variant that is made to order, and `goods_receipt_booked`
+    Returns 409 `stock_not_tracked` for a variant that has no count, and `goods_receipt_booked`
     if the `id` was used for other quantities.
     """
     if any(each.cost for each in body.items):

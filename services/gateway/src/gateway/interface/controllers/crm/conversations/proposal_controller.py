@@ -40,6 +40,7 @@ from gateway.interface.schemas.common import (
     page_of,
 )
 from gateway.interface.schemas.money import MoneyInput
+from gateway.interface.schemas.units import ShownUnit, UnitBody
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -57,6 +58,7 @@ class ProposalLineResponse(ResponseBody):
     label: str
     quantity: int
     unit_price: MoneyAmount
+    unit: ShownUnit = UnitBody()
 
 
 class ProposalDifferenceResponse(ResponseBody):
@@ -66,10 +68,11 @@ class ProposalDifferenceResponse(ResponseBody):
     name: str
     said: MoneyAmount
     computed: MoneyAmount
+    unit: ShownUnit = UnitBody()
 
 
 class ProposalReviewResponse(ResponseBody):
-    """What accepting would record now."""
+    """A preview of accepting the proposal now."""
 
     total: MoneyAmount | None
     lines: list[ProposalLineResponse]

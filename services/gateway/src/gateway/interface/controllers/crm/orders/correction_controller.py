@@ -14,7 +14,8 @@ from commerce_agent.application.services.orders.corrections import (
     Correction,
     CorrectionService,
 )
-from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order
+from commerce_agent.domain.entities.order import MAX_LINES, Order
+from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.tenants.role import Right
@@ -102,7 +103,7 @@ class ItemChangeBody(CustomItemChange):
     product_id: ProductId | None = Field(default=None, description="By default the line's.")
     variant_id: VariantId | None = None
     quantity: int | None = Field(
-        default=None, strict=True, ge=0, le=MAX_QUANTITY, description="0 removes the line."
+        default=None, strict=True, ge=0, le=MAX_LINE_STEPS, description="0 removes the line."
     )
     options: Options | None = None
     note: str | None = Field(default=None, max_length=limits.LINE_NOTE)

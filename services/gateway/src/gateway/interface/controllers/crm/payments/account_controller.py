@@ -42,7 +42,7 @@ _SIMULATED = (
 )
 _INVOICES = (
     "Xendit only: payment links are legacy invoices instead of payment sessions. Open payments "
-    "are not affected by a change."
+    "are not affected by a change. Send `false`: Xendit charges a monthly fee for invoices."
 )
 _FEE = (
     "The provider keeps `fee`, in minor units, plus `fee_percent` of each payment. This is booked "

@@ -23,8 +23,9 @@ from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 _REFRESHES = (
-    "Moota is asked to read the bank after each transfer order, which needs points. Without that, "
-    "a transfer that is made before Moota's next regular reading is only suggested."
+    "Moota is asked to read the bank when a transfer's proof comes, which needs points. Without "
+    "`wider_matching`, it is also asked after each transfer order: otherwise a transfer that is "
+    "made before Moota's next regular reading is only suggested."
 )
 
 
@@ -94,7 +95,8 @@ async def get_bank_feed(tenant: Reader, feeds: Service[BankFeedService]) -> Bank
 
     Its problem is `feed_refused` (the token), `feed_unreachable` (polls have failed for an hour),
     `feed_without_account`, `feed_stopped` (an account is off or unread for 6 hours, or the points
-    are used up) or `feed_bad_signature` (the last webhook, less than a day ago).
+    are used up), `feed_unreadable_line` or `feed_bad_signature` (the last webhook, less than a day
+    ago).
     """
     feed = await feeds.get(tenant)
     return BankFeedResponse.of(feed, feeds.webhook_url(feed))

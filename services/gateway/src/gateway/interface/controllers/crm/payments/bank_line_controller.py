@@ -8,6 +8,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Query, Request
 
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter, BankLineQueries
+from commerce_agent.application.services.bank_lines.private_lines import PrivateLineService
 from commerce_agent.application.services.bank_lines.service import BankLineService
 from commerce_agent.domain.entities.bank_line import BankLine
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, current_caller
@@ -20,6 +21,8 @@ from gateway.interface.schemas.bank_lines import (
     BankLinesCreate,
     BankLinesResult,
     BankLineUndo,
+    PrivateLinesCreate,
+    PrivateLinesResult,
 )
 from gateway.interface.schemas.common import Cursor, Limit, PageOf
 from gateway.interface.schemas.orders import chosen_notify
@@ -83,11 +86,13 @@ async def list_bank_lines(
     last: Annotated[date | None, Query(alias="to", description="The last day.")] = None,
     limit: Limit = 50,
     cursor: Cursor = None,
+    is_private: Annotated[bool | None, Query(description="Marked as not the shop's.")] = None,
 ) -> PageOf[BankLineResponse]:
     """List bank lines from every source, newest first, with suggestions for unexplained ones."""
     which = BankLineFilter(
         account_id=account_id,
         is_explained=is_explained,
+        is_private=is_private,
         is_credit=is_credit,
         amount=amount,
         api_id=external_id,
@@ -96,6 +101,15 @@ async def list_bank_lines(
     )
     page = await queries.list(tenant, which, limit=limit, cursor=cursor)
     return PageOf(data=await _responses(service, tenant, page.data), next_cursor=page.next_cursor)
+
+
+@router.get("/returned")
+async def list_returned_bank_lines(
+    tenant: BankReader, private: Service[PrivateLineService], service: Service[BankLineService]
+) -> PageOf[BankLineResponse]:
+    """List the private lines of the last 92 days that a new order or entry fits, on one page."""
+    lines = await private.returned(tenant)
+    return PageOf(data=await _responses(service, tenant, lines), next_cursor=None)
 
 
 @router.get("/{line_id}")
@@ -115,18 +129,23 @@ async def apply_bank_line(
     caller: CurrentCaller,
     service: Service[BankLineService],
 ) -> BankLineResponse:
-    """Pay orders with a line, or link it to recorded entries.
+    """Pay orders with a line, link it to recorded entries, or accept one of its candidates.
 
     Also needs the scope `payments:record`.
 
-    Returns 409 `bank_line_explained`, 422 `bad_bank_link`, or the error of recording the payment.
+    Returns 409 `bank_line_explained` or `no_such_candidate`, 422 `bad_bank_link`, or the error of
+    recording the payment.
     """
-    if body.orders:
+    if body.candidate:
+        line = await service.accept(tenant, line_id, body.candidate, actor=caller.name)
+    elif body.orders:
         line = await service.pay_orders(
             tenant, line_id, body.claims(), actor=caller.name, **body.options()
         )
     else:
-        line = await service.link(tenant, line_id, body.entry_ids, actor=caller.name)
+        line = await service.link(
+            tenant, line_id, body.entry_ids, actor=caller.name, accept_near=body.accept_near
+        )
     [response] = await _responses(service, tenant, [line])
     return response
 
@@ -144,7 +163,8 @@ async def undo_bank_line(
     Also needs the scope `payments:record`.
 
     It never matches by itself again. Returns 409 `nothing_to_undo` for an unexplained line, and
-    409 `nothing_to_reverse` if some of its money has been refunded.
+    409 `nothing_to_reverse` if some of its money has been refunded. A private line only loses
+    its mark.
     """
     body = body or BankLineUndo()
     line = await service.undo(
@@ -164,3 +184,32 @@ async def dismiss_bank_line(
     """
     [response] = await _responses(service, tenant, [await service.dismiss(tenant, line_id)])
     return response
+
+
+@router.post("/{line_id}/private", responses=errors(409))
+async def mark_bank_line_private(
+    line_id: UUID,
+    tenant: BankRecorder,
+    private: Service[PrivateLineService],
+    service: Service[BankLineService],
+) -> BankLineResponse:
+    """Mark a line as not the shop's. It books nothing, and `undo` takes it back.
+
+    Also needs the scope `payments:record`.
+
+    Returns 409 `bank_line_explained`.
+    """
+    [response] = await _responses(service, tenant, [await private.mark(tenant, line_id)])
+    return response
+
+
+@router.post("/private")
+async def mark_bank_lines_private(
+    body: PrivateLinesCreate, tenant: BankRecorder, private: Service[PrivateLineService]
+) -> PrivateLinesResult:
+    """Mark as not the shop's those of these lines that fit no order, entry or other account.
+
+    Also needs the scope `payments:record`.
+    """
+    marked = await private.mark_many(tenant, body.line_ids)
+    return PrivateLinesResult(line_ids=[line.id for line in marked])

@@ -69,6 +69,11 @@ class CourierPayoutCreate(RequestBody):
     )
     paid_at: AwareDatetime | None = Field(default=None, description="When it arrived.")
     note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
+    allow_left_over: bool = Field(
+        default=True,
+        description="If false, money that pays only a part of a parcel returns `payout_too_low`,"
+        " which names the likely fee.",
+    )
 
     def new_payout(self) -> NewPayout:
         return NewPayout(

@@ -42,6 +42,9 @@ async def record_payment(
     unless the money settles a cash or COD order, or is cash that is a part, a balance or unapplied.
     An amount that a bank line confirmed for this order in the last week returns `already_paid`,
     unless the bank has a second line of it.
+
+    For a COD parcel, more than its courier still holds returns 422 `payout_too_high`. Use
+    `…/courier-payouts` if a payout has left money over, or if a fee includes booked shipping.
     """
     if not body.method.is_taken_at_counter or body.paid_into or body.fee or body.honour_voucher:
         caller.require(Scope.PAYMENTS_RECORD)
@@ -150,13 +153,14 @@ async def correct_payment(
     caller: CurrentCaller,
     request: Request,
 ) -> PaymentResponse:
-    """Correct a recorded payment's method, bank account or date, and return its replacement.
+    """Correct a recorded payment's method, account, date or amount, and return its replacement.
 
-    The payment is reversed and entered again today. Its orders stay as they are, and the customer
+    The payment is reversed and entered again today. Its orders keep their status, and the customer
     is not told. Its refunds move to the replacement. Returns 409 `cannot_correct` for a provider's
-    or reversed payment.
+    or reversed payment, and 422 `not_near` for an amount that `accept_near` would not take.
     """
+    amount = body.amount.money() if body.amount else None
     payment = await get_container(request).manual_payments.correct(
-        tenant, payment_id, actor=caller.name, **body.model_dump()
+        tenant, payment_id, actor=caller.name, amount=amount, **body.model_dump(exclude={"amount"})
     )
     return PaymentResponse.of(payment)

@@ -12,7 +12,7 @@ from commerce_agent.application.services.imports.options import ImportOptions
 from commerce_agent.application.services.statements.service import StatementService
 from gateway.crm.dependencies import Service
 from gateway.interface.controllers.crm.import_controller import (
-    SHEET_BODY,
+    SHEET_TYPES,
     ColumnReadResponse,
     DryRun,
     ImportWarningResponse,
@@ -22,11 +22,12 @@ from gateway.interface.controllers.crm.import_controller import (
 from gateway.interface.controllers.crm.payments.bank_line_controller import BankRecorder
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.http.files import spooled_body
+from gateway.interface.http.files import file_body, spooled_body
 from gateway.interface.schemas.common import ResponseBody
 from shared.kernel import limits
 
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", route_class=ApiRoute, tags=["payments"])
+_BODY = file_body(*SHEET_TYPES, "application/pdf")
 
 
 class StatementImportResponse(ResponseBody):
@@ -38,7 +39,7 @@ class StatementImportResponse(ResponseBody):
     known: int = Field(description="The lines that an earlier file, a feed or a program gave.")
     paid: int = Field(description="The lines that paid an order.")
     linked: int = Field(description="The lines that match an entry that was already recorded.")
-    layout: str = Field(description="`bca`, `mandiri`, `bri`, `bni` or `generic`.")
+    layout: str = Field(description="`bca`, `mandiri`, `bri`, `bni`, `pdf` or `generic`.")
     sheet: str | None = Field(description="The sheet that was read, if the file is a workbook.")
     header_row: int
     columns_read: list[ColumnReadResponse]
@@ -47,7 +48,7 @@ class StatementImportResponse(ResponseBody):
     warnings: list[ImportWarningResponse]
 
 
-@router.post("/bank-lines/import", responses=errors(422), openapi_extra=SHEET_BODY)
+@router.post("/bank-lines/import", responses=errors(422), openapi_extra=_BODY)
 async def import_bank_lines(
     request: Request,
     tenant: BankRecorder,
@@ -65,7 +66,7 @@ async def import_bank_lines(
         str,
         Header(
             max_length=limits.PASSWORD_ATTEMPT,
-            description="The password of a locked workbook. It is not stored.",
+            description="The password of a locked PDF or workbook. It is not stored.",
         ),
     ] = "",
     dry_run: DryRun = False,
@@ -74,7 +75,7 @@ async def import_bank_lines(
         Query(description="Has no effect: a statement is imported whole or not at all."),
     ] = True,
 ) -> StatementImportResponse:
-    """Add the lines of a CSV or Excel statement, and match them. Known lines are not added again.
+    """Add and match the lines of a PDF, CSV or Excel statement. Known lines are not added again.
 
     Also needs the scope `payments:record`. A column can be mapped to `date`, `time`, `text`,
     `amount`, `direction`, `money_in`, `money_out`, `balance` or `account_number`.

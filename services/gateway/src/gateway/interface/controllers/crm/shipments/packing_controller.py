@@ -25,6 +25,7 @@ from gateway.interface.controllers.crm.orders.responses import OrderRoute, order
 from gateway.interface.errors import errors
 from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import OrderResponse
+from gateway.interface.schemas.units import ShownUnit, UnitBody
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -93,6 +94,7 @@ class PickResponse(common.ResponseBody):
     sku: str
     name: str
     quantity: int
+    unit: ShownUnit = UnitBody()
     lines: list[PickedLine]
 
 
@@ -112,6 +114,7 @@ class LabelLine(common.ResponseBody):
     name: str
     details: str
     quantity: int
+    unit: ShownUnit = UnitBody()
 
 
 class ShippingLabelResponse(common.ResponseBody):

@@ -1,5 +1,7 @@
 // The catalogue's forms: prices and stock in a grid, and the photos of its rows.
 
+import "./units.js";
+
 const MODES = { add: "+#", subtract: "−#", add_percent: "+#%", subtract_percent: "−#%" };
 
 // An empty cell shows the value that it will get: its row's, the one for all, or its current one.
@@ -25,17 +27,26 @@ function showPhoto(input) {
   input.form.querySelector(".chosen-photos").replaceChildren(...sources.map(thumbnail));
 }
 
+// Add whole units to a quantity. A fraction stays as it was typed.
+function stepped({ value, inputMode }, step) {
+  const text = inputMode === "decimal" ? value.trim() : value.replace(/\D/g, "");
+  const [, whole, fraction] = text.match(/^(\d*(?![\d/]))?(.*)$/);
+  const sum = Number(whole ?? 0) + step;
+  return sum < 0 ? "0" : sum + fraction.replace(/^\d/, " $&");
+}
+
 document.addEventListener("reset", ({ target }) => {
   target.querySelector(".chosen-photos")?.replaceChildren();
 });
 
 document.addEventListener("click", ({ target }) => {
   const button = target.closest("[data-step], [data-sells-out]");
-  const input = button?.closest(".stepper-line, .sheet-line").querySelector("[inputmode=numeric]");
+  const line = button?.closest(".stepper-line, .sheet-line");
+  const input = line?.querySelector("[data-sheet=stock], [name^=units-]");
   if (!input) return;
   const step = Number(button.dataset.step);
   const held = button.dataset.sellsOut; // a sold-out shelf still has what orders hold
-  input.value = step ? Math.max(0, Number(input.value.replace(/\D/g, "")) + step) : held;
+  input.value = step ? stepped(input, step) : held;
   input.dispatchEvent(new Event("input", { bubbles: true }));
   if (!step) input.form.requestSubmit();
 });

@@ -22,10 +22,11 @@ export function clearErrors(form) {
 }
 
 function showFieldError(form, { pointer, detail }) {
-  const name = CSS.escape(pointer?.split("/")[1] ?? "");
-  const input = form?.querySelector(`[name="${name}"]:not([type=hidden])`);
+  const [, name = "", row] = pointer?.split("/") ?? [];
+  const inputs = [...(form?.querySelectorAll(`[name="${CSS.escape(name)}"]`) ?? [])];
+  const input = [inputs[row], ...inputs].find((each) => each && each.type !== "hidden");
   input?.closest("details")?.setAttribute("open", "");
-  const field = input?.closest("fieldset.field") ?? input?.closest(".field");
+  const field = input?.closest("fieldset.field") ?? input?.closest(".field, .lines > li");
   if (!field?.checkVisibility()) return false;
   const id = `field-error-${++errorCount}`;
   field.append(element("p", { id, className: "field-error" }, detail));
@@ -40,6 +41,7 @@ export function showError(form, { detail, errors = [] }) {
   const unplaced = errors.filter((error) => !showFieldError(place, error));
   const text = (unplaced[0] ?? errors[0])?.detail ?? detail;
   place?.querySelector("[aria-invalid]")?.focus();
+  place?.querySelector(".lines .field-error")?.scrollIntoView({ block: "nearest" });
   if (errors.length && !unplaced.length) return text;
   const summary = place?.querySelector(".form-error");
   if (summary) Object.assign(summary, { textContent: text, hidden: false });
@@ -54,4 +56,13 @@ document.addEventListener("click", ({ target }) => {
   const type = input.type === "password" ? "text" : "password";
   Object.assign(input, { type, spellcheck: false, autocapitalize: "none" });
   target.textContent = type === "text" ? t("Hide") : t("Show");
+});
+
+// A button that enters its value into a field, as if it were typed.
+document.addEventListener("click", ({ target }) => {
+  const button = target.closest("[data-fills-field]");
+  if (!button) return;
+  const input = document.getElementById(button.dataset.fillsField);
+  input.value = button.value;
+  for (const type of ["input", "change"]) input.dispatchEvent(new Event(type, { bubbles: true }));
 });

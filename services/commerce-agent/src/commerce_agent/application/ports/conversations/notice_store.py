@@ -1,0 +1,76 @@
+"""Port for the order notices that wait in a chat's outbox."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from enum import StrEnum
+from typing import Any, Protocol
+
+from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
+from shared.kernel.ids import ConversationId
+
+
+class NoticeSubject(StrEnum):
+    EVENT = "event"
+    """One of the notifications that a shop can word itself, such as paid or shipped."""
+    CONFIRMATION = "confirmation"
+    PAYMENT_LINK = "payment_link"
+    RETURN = "return"
+
+
+@dataclass(frozen=True, slots=True)
+class NoticeSource:
+    """The data needed, besides the orders' present state, to write a notice again."""
+
+    subject: NoticeSubject
+    order_ids: tuple[OrderId, ...]
+    details: Mapping[str, Any] = field(default_factory=dict)
+    """JSON that only the subject's writer reads."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NoticeRecord:
+    """The data stored with each message of a notice."""
+
+    source: NoticeSource
+    digest: str
+    """Of the messages as they were written. The messenger may since have put a template in."""
+    has_instructions: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WaitingNotice:
+    """A notice of which at least one message has not left."""
+
+    reply_id: ReplyId
+    author: str | None
+    queued_at: datetime
+    record: NoticeRecord
+
+
+class NoticeStore(Protocol):
+    """The order notices of one tenant. Callers hold the conversation's lock."""
+
+    async def record(self, reply_id: ReplyId, record: NoticeRecord) -> None:
+        """Store that a reply's waiting messages match its orders as they are saved now."""
+        ...
+
+    async def waiting(self, conversation_id: ConversationId) -> list[WaitingNotice]:
+        """List a conversation's waiting notices in the order of their sending."""
+        ...
+
+    async def unchecked_replies(self, conversation_id: ConversationId) -> dict[ReplyId, str]:
+        """Return the texts of the waiting AI replies that are no notice and ask for no choice."""
+        ...
+
+    async def release(self, notice: WaitingNotice) -> None:
+        """Let a notice that is still true leave now, whatever its age."""
+        ...
+
+    async def drop(self, notice: WaitingNotice) -> None:
+        """Cancel a notice that is no longer true. `SendStore.has` then forgets it."""
+        ...
+
+    async def fail(self, conversation_id: ConversationId, code: str) -> bool:
+        """Fail a conversation's waiting notices, and return whether there were any."""
+        ...

@@ -1,0 +1,229 @@
+"""The worker's reading of an uploaded price list (``import.read``).
+
+Progress is stored after each model call, so a restart or a retry repeats at most one.
+"""
+
+import asyncio
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from io import BytesIO
+from typing import Final
+from uuid import UUID
+
+import structlog
+
+from commerce_agent.application.ports.imports.import_store import (
+    ImportNotFound,
+    ImportRun,
+    ImportState,
+    ImportStore,
+)
+from commerce_agent.application.ports.imports.list_reader import (
+    ListCutOff,
+    ListNotRead,
+    ListReader,
+    PdfReader,
+)
+from commerce_agent.application.ports.imports.sheets import UnreadableFile
+from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+from commerce_agent.application.services.imports.reading.columns import FoundColumns
+from commerce_agent.application.services.imports.reading.models import (
+    ReadingModels,
+    ReadingModelSource,
+)
+from commerce_agent.application.services.imports.reading.prices import add_proposal, unused_lines
+from commerce_agent.application.services.imports.reading.rows import Reading, Stage
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.services.imports.number_format import NumberFormat
+from shared.kernel import limits
+from shared.kernel.errors import Detail, Invalid
+from shared.messaging.port import Claim
+
+log = structlog.get_logger()
+
+PART_LINES: Final = 50
+"""Their rows usually fit a model's default limit of 4,096 tokens."""
+_MIN_PART_LINES: Final = 8
+_CONTEXT_LINES: Final = 40
+"""A part is shown with this many lines around it and from each end, for headings and toppings."""
+
+
+class NoProductsFound(Invalid):
+    code = "no_products_found"
+    message = "The AI found no products in this list. A photo must be sharp and show the prices."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ListReading:
+    """Turns an upload into a preview. It changes nothing in the catalogue."""
+
+    uow: UnitOfWorkFactory
+    store: ImportStore
+    sheets: CatalogueSheets
+    models: ReadingModelSource
+    reader: ListReader
+    pdfs: PdfReader
+    text_of: Callable[[bytes], str | None]
+    """Decodes a text file. Returns ``None`` for a workbook."""
+
+    async def handle(self, claim: Claim) -> None:
+        while (run := await self._waiting_run(claim)) and run.reading:
+            try:
+                run = await self._step(run, run.reading)
+            except Invalid as error:
+                run = run.failed(error)
+            await self.store.save(run)
+
+        async with self.uow(claim.tenant_id) as uow:
+            uow.tx.finish_with_commit(claim)
+            await uow.commit()
+
+    async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
+        if run := await self._waiting_run(claim):
+            await self.store.save(run.failed(ListNotRead()))
+
+    async def _waiting_run(self, claim: Claim) -> ImportRun | None:
+        with suppress(ImportNotFound):
+            run = await self.store.get(claim.tenant_id, UUID(claim.key))
+            return run if run.is_being_read else None
+        return None
+
+    async def _step(self, run: ImportRun, reading: Reading) -> ImportRun:
+        models = await self.models.of(run.tenant_id)
+        file = await self.store.file(run)
+        if reading.stage is Stage.PDF:
+            return await self._open_pdf(run, models, file)
+
+        text = await asyncio.to_thread(self.text_of, file)
+        if reading.stage is Stage.COLUMNS:
+            return await self._read_columns(run, models, file, is_text=text is not None)
+        if text is None or not (models.for_text or reading.pictures):
+            return await self._preview(run, replace(reading, found=None), file)
+
+        lines = _numbered_lines(text)
+        if reading.lines != len(lines):
+            return replace(run, reading=replace(reading, lines=len(lines)))
+        if reading.lines_read < reading.lines:
+            return replace(run, reading=await self._read_part(reading, models, lines))
+        if reading.pictures_read < reading.pictures:
+            return replace(run, reading=await self._read_picture(run, reading, models))
+        return await self._preview_rows(run, reading, lines, models.tenant.currency)
+
+    async def _open_pdf(self, run: ImportRun, models: ReadingModels, file: bytes) -> ImportRun:
+        content = await self.pdfs.read_pdf(file)
+        if not content.text:
+            models.require_vision()
+        if not content.text and content.pages_skipped:
+            raise UnreadableFile(
+                Detail(
+                    "This PDF has more than %(limit)s scanned pages. Split it.",
+                    limit=limits.LIST_PICTURES,
+                )
+            )
+
+        pictures = content.pictures if models.for_pictures else ()
+        skipped = content.pages_skipped + len(content.pictures) - len(pictures)
+        reading = Reading(stage=Stage.ROWS, pictures=len(pictures), pages_skipped=skipped)
+        run = replace(run, reading=reading)
+        await self.store.replace_upload(run, content.text.encode(), pictures)
+        return run
+
+    async def _read_columns(
+        self, run: ImportRun, models: ReadingModels, file: bytes, *, is_text: bool
+    ) -> ImportRun:
+        """Preview a table with the model's columns. If that fails, the first preview stands."""
+        columns = FoundColumns.of(run)
+        try:
+            proposed = await self.reader.read_columns(models, columns.cells, columns.known)
+        except ListNotRead as error:
+            log.warning("import_columns_not_proposed", tenant=str(run.tenant_id), code=error.code)
+            proposed = {}
+        if proposed is None and is_text:
+            return replace(run, reading=Reading(stage=Stage.ROWS), report=None, failure=None)
+
+        if mapping := columns.mapping(proposed or {}):
+            mapped = replace(run, options=replace(run.options, columns=mapping))
+            reading = Reading(stage=Stage.COLUMNS, proposed_columns=mapping)
+            mapped = await self._preview(mapped, reading, file)
+            if mapped.report and mapped.report.failed < mapped.report.rows:
+                return mapped
+
+        state = ImportState.FAILED if run.failure else ImportState.PREVIEWED
+        return replace(run, state=state, reading=None)
+
+    async def _read_part(
+        self,
+        reading: Reading,
+        models: ReadingModels,
+        lines: Mapping[int, str],
+        size: int = PART_LINES,
+    ) -> Reading:
+        """Read the next lines. If the answer is cut off, read half as many."""
+        part = range(reading.lines_read + 1, min(reading.lines_read + size, len(lines)) + 1)
+        shown = _with_context(lines, part)
+        try:
+            proposal = await self.reader.read_text(models, shown, part, _last_category(reading))
+        except ListCutOff:
+            if len(part) <= _MIN_PART_LINES:
+                raise
+            return await self._read_part(reading, models, lines, len(part) // 2)
+
+        # a row that cites no line stays, without a price
+        own = tuple(row for row in proposal.rows if row.line in part or row.line not in lines)
+        reading = add_proposal(reading, replace(proposal, rows=own), models.tenant.currency, lines)
+        return replace(reading, lines_read=part[-1])
+
+    async def _read_picture(
+        self, run: ImportRun, reading: Reading, models: ReadingModels
+    ) -> Reading:
+        models.require_vision()
+        picture = await self.store.picture(run, reading.pictures_read)
+        proposal = await self.reader.read_picture(models, picture, _last_category(reading))
+        reading = add_proposal(reading, proposal, models.tenant.currency, None)
+        return replace(reading, pictures_read=reading.pictures_read + 1)
+
+    async def _preview_rows(
+        self, run: ImportRun, reading: Reading, lines: Mapping[int, str], currency: str
+    ) -> ImportRun:
+        found = reading.found
+        if found is None or not found.rows:
+            from_the_start = replace(reading, lines_read=0, pictures_read=0, found=None)
+            return replace(run, reading=from_the_start).failed(NoProductsFound())
+
+        unused = await asyncio.to_thread(unused_lines, reading, lines, currency)
+        reading = replace(reading, unused_lines=unused, used_amounts=frozenset())
+        options = replace(run.options, number_format=NumberFormat.DECIMAL_POINT)
+        return await self._preview(replace(run, options=options), reading, found.as_csv())
+
+    async def _preview(self, run: ImportRun, reading: Reading, table: bytes) -> ImportRun:
+        finished = replace(reading, stage=Stage.FINISHED)
+        run = replace(run, reading=finished, report=None, failure=None)
+        try:
+            report = await self.sheets.import_file(
+                run.tenant_id, BytesIO(table), dry_run=True, options=run.options
+            )
+        except Invalid as error:
+            return run.failed(error)
+        return replace(run, state=ImportState.PREVIEWED, report=report)
+
+
+def _numbered_lines(text: str) -> dict[int, str]:
+    lines = [line.strip() for line in text[: limits.LIST_TEXT].splitlines() if line.strip()]
+    if len(text) > limits.LIST_TEXT or len(lines) > limits.LIST_LINES:
+        raise UnreadableFile("This list is too long for the AI. Split it, or use a spreadsheet.")
+    return dict(enumerate(lines, 1))
+
+
+def _with_context(lines: Mapping[int, str], part: range) -> dict[int, str]:
+    anchors = (1, part[0], part[-1], len(lines))
+    return {
+        number: line
+        for number, line in lines.items()
+        if number in part or any(abs(number - anchor) < _CONTEXT_LINES for anchor in anchors)
+    }
+
+
+def _last_category(reading: Reading) -> str:
+    rows = list(reading.found.rows.values()) if reading.found else []
+    return rows[-1].category if rows else ""

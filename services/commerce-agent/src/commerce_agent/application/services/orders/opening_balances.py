@@ -1,0 +1,123 @@
+"""Entering and correcting what customers owed before the shop kept its books here."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from commerce_agent.application.services.order_numbers import allocate_number
+from commerce_agent.application.services.orders.counter_sales import (
+    add_walk_in_customer,
+    tab_method,
+)
+from commerce_agent.application.services.orders.deposits import require_due_date
+from commerce_agent.application.services.payments.applications import close_outdated_links
+from commerce_agent.application.services.payments.endings import end_if_settled
+from commerce_agent.application.services.payments.escalations import resolve_overdue
+from commerce_agent.application.services.payments.rest import process_rest
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.customer import require_real_customer
+from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.orders.opening_balance import BadOpeningBalance
+from commerce_agent.domain.services.customer_texts.balance_summary import opening_balance_name
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from shared.kernel.ids import TenantId, new_id
+from shared.kernel.money import Money
+
+
+@dataclass(frozen=True, slots=True)
+class OpeningBalanceService:
+    """Nothing that it does sends the customer a message."""
+
+    uow: UnitOfWorkFactory
+
+    async def add(
+        self,
+        tenant_id: TenantId,
+        customer_id: CustomerId,
+        amount: Money,
+        *,
+        actor: str,
+        note: str = "",
+        due_at: datetime | None = None,
+        order_id: OrderId | None = None,
+    ) -> Order:
+        """Enter an old debt. With ``order_id``, a repeated call returns the first one's.
+
+        Raises `CustomerNotFound`, `WalkInCustomer`, `BadOpeningBalance`, `BadDueDate`,
+        `CurrencyMismatch`, `BadText`.
+        """
+        require_real_customer(customer_id)
+        async with self.uow(tenant_id) as uow:
+            await uow.orders.find_draft(customer_id)  # serializes repeated calls
+            if order_id is not None and (added := await uow.orders.find(order_id)):
+                return added
+            tenant = await uow.tenants.get(tenant_id)
+            at = await uow.now()
+            if due_at is not None:
+                require_due_date(due_at, tenant, at=at)
+            order = Order(
+                id=order_id or OrderId(new_id()),
+                tenant_id=tenant_id,
+                customer_id=customer_id,
+                currency=tenant.currency,
+                created_at=at,
+            )
+            order.require_currency(amount)
+            order.set_note(note)
+            order.set_payment_method(await tab_method(uow))
+            await _store_draft(uow, order)
+
+            name = opening_balance_name(tenant.language)
+            number = await allocate_number(uow, tenant, order, at=at)
+            order.become_opening_balance(amount, name=name, number=number, at=at)
+            term = tenant.payment_settings.deposits.term
+            order.allow_collect_later(at=at, due_at=due_at, term=term, actor=actor)
+            await process_rest(uow, order, at=at)
+            await uow.commit()
+        return order
+
+    async def correct(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        amount: Money,
+        *,
+        actor: str,
+        expected_version: int | None = None,
+    ) -> Order:
+        """Set what was owed before any payment. Zero cancels the debt.
+
+        Raises `OrderNotFound`, `VersionConflict`, `CurrencyMismatch`, `BadOpeningBalance`,
+        `IllegalOrderTransition`.
+        """
+        async with self.uow(tenant_id) as uow:
+            order = await uow.orders.get(order_id)
+            if not order.is_opening_balance:
+                raise OrderNotFound
+            if order.is_payable and amount == order.subtotal:
+                return order
+            expect_version(order.version, expected_version)
+            order.require_currency(amount)
+
+            at = await uow.now()
+            order.correct_opening_balance(amount, actor=actor, at=at)
+            await close_outdated_links(uow, order, at=at)
+            if amount.amount:
+                await end_if_settled(uow, order, actor=actor, at=at)
+            else:
+                await resolve_overdue(uow, order, at=at)
+            await uow.commit()
+        return order
+
+
+async def _store_draft(uow: UnitOfWork, order: Order) -> None:
+    """Store the order beside its customer's basket: the database accepts only a draft."""
+    await add_walk_in_customer(uow)
+    customer = await uow.customers.get(order.customer_id)
+    if customer.is_erased:
+        raise BadOpeningBalance("This customer's data was erased.")
+    if await uow.conversations.is_test_customer(customer.id):
+        raise BadOpeningBalance("A test customer from the simulator cannot have an old debt.")
+    order.place_beside_basket()
+    uow.orders.add(order)
+    await uow.flush()

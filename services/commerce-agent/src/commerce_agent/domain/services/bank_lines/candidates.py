@@ -1,0 +1,351 @@
+"""Candidates: the recorded entries and the open orders that a bank line may stand for."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import IntEnum
+from functools import cached_property
+from itertools import combinations
+from operator import itemgetter
+from typing import Final, Self, TypeAlias
+from uuid import UUID
+
+from commerce_agent.domain.entities.bank_line import BankLine, LineOrigin, LinkKind
+from commerce_agent.domain.entities.money_account import AccountKind
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.bank_lines.matching import MAX_GAP, RecordedEntry, is_round
+from commerce_agent.domain.services.payments.amount_search import Fit, find_fits
+from commerce_agent.domain.services.payments.courier_payouts import is_likely_fee
+from commerce_agent.domain.services.payments.debts import reached_by
+from commerce_agent.domain.services.payments.near_amounts import (
+    NearRange,
+    divide,
+    max_distance,
+    near_due_now,
+    near_outstanding,
+    near_receipt,
+    near_sum,
+)
+from commerce_agent.domain.value_objects.ids import OrderId
+from shared.kernel.money import Money
+
+SEARCHED_WITHIN: Final = timedelta(days=31)
+"""How far from a line an entry may be dated, and how long before it an order may have ended."""
+PAID_BEFORE_ORDERING: Final = timedelta(days=3)
+_MOVED_BEFORE_SETTLEMENT: Final = timedelta(days=3)
+"""Staff may move Friday's QRIS money that evening, and the bank settle it on Monday."""
+_TITLES: Final = frozenset({"pak", "bapak", "ibu", "mas", "mbak", "kak", "bang", "teh", "haji"})
+"""Forms of address before a person's own name. "Mama Rina" is not Rina."""
+
+
+class Confidence(IntEnum):
+    WEAK = 0
+    """Probably a coincidence."""
+    POSSIBLE = 1
+    """Staff have to look at it."""
+    STRONG = 2
+    """Offered for one tap, unless it has a rival."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpenOrder:
+    """What the search needs of an unpaid order before it loads any."""
+
+    id: OrderId
+    payer_id: UUID | None
+    payer: str
+    placed_at: datetime
+    due_now: int
+    outstanding: int
+    collect_later: bool
+    needs_proof: bool
+
+
+Item: TypeAlias = RecordedEntry | OpenOrder
+
+
+@dataclass(frozen=True, kw_only=True)
+class Candidate:
+    """Entries and orders of one payer that together explain a line."""
+
+    amount: int
+    """The line's."""
+    entries: tuple[RecordedEntry, ...]
+    recorded: NearRange
+    """The entries' sum, and what it can be corrected to."""
+    dues: Mapping[Order, NearRange]
+    payer: str
+    is_named: bool = False
+    """True if the line's text has the payer's name."""
+    fits_other_line: bool = False
+    """True if its entries could as well be corrected to another unexplained line."""
+    is_repeat: bool = False
+    """True if its order already has a receipt of the line's amount."""
+    confidence: Confidence = Confidence.WEAK
+
+    @classmethod
+    def of_entries(cls, line: BankLine, entries: Sequence[RecordedEntry]) -> Self:
+        """Build one from entries that cannot be corrected, whether or not they equal the line."""
+        recorded = NearRange.only(sum(entry.amount for entry in entries))
+        return cls(
+            amount=line.whole_amount, entries=tuple(entries), recorded=recorded, dues={}, payer=""
+        )
+
+    @property
+    def orders(self) -> tuple[Order, ...]:
+        return tuple(self.dues)
+
+    @property
+    def entry_ids(self) -> list[UUID]:
+        return [key for entry in self.entries for key in entry.ids]
+
+    @property
+    def ids(self) -> frozenset[UUID]:
+        return frozenset([*self.entry_ids, *(order.id for order in self.orders)])
+
+    @property
+    def subject_ids(self) -> frozenset[UUID]:
+        """Like `ids`, with each receipt's orders in its place, so a payment changes none."""
+        recorded = [key for entry in self.entries for key in entry.order_ids or entry.ids]
+        return frozenset([*recorded, *(order.id for order in self.orders)])
+
+    @cached_property
+    def expected(self) -> NearRange:
+        return near_sum([self.recorded, near_sum(self.dues.values())])
+
+    @cached_property
+    def is_exact(self) -> bool:
+        return self.amount == self.expected.exact
+
+    @property
+    def is_sum(self) -> bool:
+        return len(self.entries) + len(self.dues) > 1
+
+    @property
+    def is_likely(self) -> bool:
+        return self.confidence > Confidence.WEAK
+
+    @cached_property
+    def at(self) -> datetime:
+        """When its newest part was paid or placed."""
+        placed = [order.confirmed_at for order in self.orders if order.confirmed_at]
+        return max([*placed, *(entry.at for entry in self.entries)])
+
+    @cached_property
+    def payer_words(self) -> frozenset[str]:
+        return payer_words(self.payer)
+
+    @property
+    def unrecorded(self) -> int:
+        """What a courier has paid beyond the entries. Staff have to record that first."""
+        return max(self.amount - self.expected.high, 0)
+
+    @property
+    def unrecorded_fee(self) -> int:
+        """What a courier has paid less than the entries say."""
+        is_payout = any(entry.is_from_courier for entry in self.entries)
+        return max(self.expected.low - self.amount, 0) if is_payout else 0
+
+    @property
+    def is_instalment(self) -> bool:
+        """True for a customer's orders that only her name points to, and not the amount."""
+        return bool(self.dues) and self.amount not in self.expected
+
+    @property
+    def can_be_accepted(self) -> bool:
+        is_due = not self.is_repeat and all(order.is_payable for order in self.orders)
+        return is_due and self.amount in self.expected
+
+    @property
+    def new_money(self) -> int:
+        """The orders' share of the line. The entries change only if the orders cannot differ."""
+        due = near_sum(self.dues.values())
+        return min(max(self.amount - self.recorded.exact, due.low), due.high)
+
+    def claims(self) -> dict[OrderId, Money | None]:
+        """Return each deposit's share of `new_money`, and ``None`` for an order paid in full."""
+        shares = divide(self.new_money, list(self.dues.values()))
+        claims: dict[OrderId, Money | None] = {}
+        for (order, due), share in zip(self.dues.items(), shares, strict=True):
+            is_deposit = due.exact < order.outstanding.amount
+            claims[order.id] = Money(share, order.currency) if is_deposit else None
+        return claims
+
+
+def name_words(text: str) -> list[str]:
+    return re.findall(r"[^\W\d_]{3,}", text.casefold())
+
+
+def payer_words(name: str) -> frozenset[str]:
+    """Return a name's first two words. Banks print no title, and cut off a long name's end."""
+    return frozenset([word for word in name_words(name) if word not in _TITLES][:2])
+
+
+def rough_fits(lines: Sequence[BankLine], items: Sequence[Item]) -> Iterator[Fit[Item]]:
+    """Yield what the lines' amounts may pay, whatever the orders' codes are."""
+    amounts = sorted({line.whole_amount for line in lines})
+    for own in _by_payer(items):
+        asked = {item: _widest_ranges(item, lines[0].currency) for item in own}
+        yield from find_fits(amounts, asked)
+
+
+@dataclass(frozen=True, slots=True)
+class OpenCredits:
+    """The unexplained credits around a line, which compete with it for entries and orders."""
+
+    amounts: set[int]
+    claims: Mapping[UUID, int]
+    """By entry or order, the amount that fits it exactly and not by chance, alone or in a sum."""
+
+    @classmethod
+    def of(cls, amounts: set[int], items: Sequence[Item], currency: str) -> Self:
+        unusual = sorted(amount for amount in amounts if not is_round(amount, currency))
+        if not unusual:
+            return cls(amounts, {})
+
+        claims: dict[UUID, int] = {}
+        for own in _by_payer(items):
+            asked = {item: _exact_ranges(item, currency) for item in own}
+            first_fits: dict[int, Fit[Item]] = {}
+            for fit in find_fits(unusual, asked):
+                first_fits.setdefault(fit.amount, fit)
+            claims |= {item.id: fit.amount for fit in first_fits.values() for item in fit.parts}
+        return cls(amounts, claims)
+
+    def is_claimed(self, key: UUID, *, beside: BankLine) -> bool:
+        """Check whether an entry or an order belongs to another line."""
+        return self.claims.get(key, beside.whole_amount) != beside.whole_amount
+
+    def unclaimed(self, entries: Sequence[RecordedEntry], line: BankLine) -> list[RecordedEntry]:
+        return [entry for entry in entries if not self.is_claimed(entry.id, beside=line)]
+
+
+def to_candidate(
+    fit: Fit[Item], orders: Mapping[OrderId, Order], receipts: Mapping[UUID, Payment]
+) -> Candidate | None:
+    """Check a rough fit against the amounts that its orders and receipts accept."""
+    entries = tuple(item for item in fit.parts if isinstance(item, RecordedEntry))
+    dues = {}
+    for item, asked in fit.parts.items():
+        if isinstance(item, OpenOrder):
+            order = orders[item.id]
+            dues[order] = near_due_now(order) if asked == item.due_now else near_outstanding(order)
+
+    candidate = Candidate(
+        amount=fit.amount,
+        entries=entries,
+        recorded=near_sum(_correctable(entry, orders, receipts) for entry in entries),
+        dues=dues,
+        payer=next(iter(fit.parts)).payer,
+    )
+    return candidate if fit.amount in candidate.expected else None
+
+
+def recorded_payouts(line: BankLine, entries: Sequence[RecordedEntry]) -> Iterator[Candidate]:
+    """Yield each courier's recorded money that may be all or a part of a payout's line."""
+    for own in _by_courier(line, entries):
+        parts = []
+        total = 0
+        for entry in own:
+            if total + entry.amount <= line.whole_amount:
+                parts.append(entry)
+                total += entry.amount
+        if parts:
+            yield Candidate.of_entries(line, parts)
+
+
+def gross_payouts(line: BankLine, without_fee: Sequence[RecordedEntry]) -> Iterator[Candidate]:
+    """Yield each courier's recorded payouts that a likely fee would make equal to the line."""
+    for own in _by_courier(line, without_fee):
+        runs = (own[start:end] for start, end in combinations(range(len(own) + 1), 2))
+        totals = ((sum(entry.amount for entry in run), run) for run in runs)
+        larger = [(total, run) for total, run in totals if total >= line.whole_amount]
+        if not larger:
+            continue
+        gross, payouts = min(larger, key=itemgetter(0))
+        if is_likely_fee(gross - line.whole_amount, gross):
+            yield Candidate.of_entries(line, payouts)
+
+
+def instalment(line: BankLine, payer: str, debts: Sequence[Order]) -> Candidate:
+    """Build the candidate of those of a customer's debts that the line pays in turn."""
+    reached = reached_by(line.whole_amount, debts)
+    return Candidate(
+        amount=line.whole_amount,
+        entries=(),
+        recorded=NearRange.only(0),
+        dues={order: near_outstanding(order) for order in reached},
+        payer=payer,
+    )
+
+
+def repeated_payment(line: BankLine, order: Order) -> Candidate:
+    """Build the candidate of an order whose coded amount has come once more."""
+    return Candidate(
+        amount=line.whole_amount,
+        entries=(),
+        recorded=NearRange.only(0),
+        dues={order: NearRange.only(line.whole_amount)},
+        payer="",
+        is_repeat=True,
+    )
+
+
+def recorded_settlements(line: BankLine, entries: Sequence[RecordedEntry]) -> Iterator[Candidate]:
+    """Yield the larger moves that may include a QRIS settlement: its gross, or several days'."""
+    if line.origin is not LineOrigin.QRIS:
+        return
+    for entry in entries:
+        is_larger = entry.source is AccountKind.QRIS and entry.amount > line.whole_amount
+        if is_larger and entry.at >= line.paid_at - _MOVED_BEFORE_SETTLEMENT:
+            yield Candidate.of_entries(line, [entry])
+
+
+def _by_courier(line: BankLine, entries: Sequence[RecordedEntry]) -> list[list[RecordedEntry]]:
+    """Group the couriers' entries around a payout's line, the nearest first."""
+    if line.origin is not LineOrigin.PAYOUT:
+        return []
+    groups = defaultdict(list)
+    for entry in sorted(entries, key=lambda entry: entry.distance(line)):
+        if entry.is_from_courier and entry.distance(line) <= MAX_GAP:
+            groups[entry.payer_id].append(entry)
+    return list(groups.values())
+
+
+def _by_payer(items: Sequence[Item]) -> list[list[Item]]:
+    """Group items by payer, oldest first. One without a payer stays alone."""
+    groups = defaultdict(list)
+    for item in sorted(items, key=_time_of):
+        groups[item.payer_id or item.id].append(item)
+    return list(groups.values())
+
+
+def _time_of(item: Item) -> datetime:
+    return item.at if isinstance(item, RecordedEntry) else item.placed_at
+
+
+def _exact_ranges(item: Item, currency: str) -> list[NearRange]:
+    return [NearRange.only(near.exact) for near in _widest_ranges(item, currency)]
+
+
+def _widest_ranges(item: Item, currency: str) -> list[NearRange]:
+    distance = max_distance(currency)
+    if isinstance(item, OpenOrder):
+        amounts = {item.due_now, item.outstanding} - {0}
+    elif item.kind is LinkKind.RECEIPT and not item.is_from_courier:
+        amounts = {item.amount}
+        distance *= 2 * len(item.order_ids)  # it may itself be at either end of their range
+    else:
+        return [NearRange.only(item.amount)]
+    return [NearRange(due, max(due - distance, 1), due + distance) for due in sorted(amounts)]
+
+
+def _correctable(
+    entry: RecordedEntry, orders: Mapping[OrderId, Order], receipts: Mapping[UUID, Payment]
+) -> NearRange:
+    if entry.is_from_courier or entry.id not in receipts:
+        return NearRange.only(entry.amount)
+    return near_sum(near_receipt(receipts[key], orders) for key in entry.ids)

@@ -1,0 +1,244 @@
+"""How likely each of a bank line's candidates is, and whether one of them is certain enough."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+from itertools import islice
+from typing import Final
+
+from commerce_agent.domain.entities.bank_line import BankLine, LineOrigin, LinkKind
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.bank_lines.candidates import (
+    PAID_BEFORE_ORDERING,
+    SEARCHED_WITHIN,
+    Candidate,
+    Confidence,
+    OpenCredits,
+    name_words,
+)
+from commerce_agent.domain.services.bank_lines.dating import BankCalendar
+from commerce_agent.domain.services.bank_lines.matching import (
+    MAX_GAP,
+    RecordedEntry,
+    is_older,
+    is_round,
+)
+from commerce_agent.domain.services.bank_lines.origins import is_marked_by_bank
+from commerce_agent.domain.services.payments.near_amounts import max_distance
+from commerce_agent.domain.services.payments.unique_codes import MAY_STILL_BE_PAID
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+
+_MAX_OF_A_KIND: Final = 10
+"""Recorded and open, exact and near candidates are limited apart, so that none hides another."""
+_MAX_RATED: Final = 25
+_A_DAY: Final = timedelta(hours=36)
+"""Reaches the next day's end from noon, which is the time of a line that has only a date."""
+
+
+def rank(
+    line: BankLine, found: Sequence[Candidate], tenant: Tenant, *, arrived: OpenCredits
+) -> list[Candidate]:
+    """Rate a line's candidates, and return the likeliest first."""
+    kinds = defaultdict(list)
+    for candidate in found:
+        kinds[bool(candidate.entries), candidate.is_exact].append(candidate)
+
+    words = sender_words(line, tenant)
+    likeliest_first = partial(_sort_key, line)
+    best = []
+    for alike in kinds.values():
+        rated = [_rate(line, each, tenant, arrived) for each in _shortlist(line, alike, words)]
+        best += sorted(rated, key=likeliest_first)[:_MAX_OF_A_KIND]
+
+    distinct: dict[object, Candidate] = {}
+    for candidate in sorted(best, key=likeliest_first):
+        distinct.setdefault(_effect(candidate), candidate)
+    return list(distinct.values())
+
+
+def certain_candidate(line: BankLine, ranked: Sequence[Candidate]) -> Candidate | None:
+    """Return the candidate that staff can accept without looking at the others."""
+    likely = [candidate for candidate in ranked if candidate.is_likely]
+    if not likely or line.is_private:
+        return None
+    best, *others = likely
+    is_clear = all(_prevails(line, best, other) for other in others)
+    return best if is_clear and best.confidence is Confidence.STRONG else None
+
+
+def is_identified(line: BankLine, candidate: Candidate) -> bool:
+    """Check for an exact amount that nobody sends by chance."""
+    return candidate.is_exact and not is_round(line.whole_amount, line.currency)
+
+
+def sender_words(line: BankLine, tenant: Tenant) -> set[str]:
+    """Return the words of a line's text without the account's holder, whom some banks print."""
+    text = line.text.casefold()
+    for account in tenant.payment_settings.bank_accounts:
+        text = text.replace(account.holder.casefold(), " ")
+    return set(name_words(text))
+
+
+def _shortlist(line: BankLine, found: Sequence[Candidate], words: set[str]) -> list[Candidate]:
+    """Return the candidates worth rating. A busy shop has thousands of one price."""
+
+    def is_named(candidate: Candidate) -> bool:
+        return bool(candidate.payer_words) and candidate.payer_words <= words
+
+    def remoteness(candidate: Candidate) -> tuple[bool, timedelta]:
+        return not is_named(candidate), abs(candidate.at - line.paid_at)
+
+    possible = (each for each in sorted(found, key=remoteness) if _is_possible(line, each))
+    return [replace(each, is_named=is_named(each)) for each in islice(possible, _MAX_RATED)]
+
+
+def _is_possible(line: BankLine, candidate: Candidate) -> bool:
+    if any(entry.distance(line) > SEARCHED_WITHIN for entry in candidate.entries):
+        return False
+    return all(_may_be_paid(line, candidate, order) for order in candidate.orders)
+
+
+def _prevails(line: BankLine, best: Candidate, other: Candidate) -> bool:
+    """Check whether the best candidate rules out one that is ranked below it."""
+    if is_identified(line, best) != is_identified(line, other):
+        return True
+    if best.is_named != other.is_named:
+        return best.is_named
+    return _is_recorded_instead(line, best, other) or not other.can_be_accepted
+
+
+def _is_recorded_instead(line: BankLine, best: Candidate, other: Candidate) -> bool:
+    """Check that a line is recorded money, and that nothing shows a payment of the other orders."""
+    is_recorded = bool(best.entries) and len(best.orders) < len(other.orders)
+    # A receipt from days before the line may be the customer's previous payment.
+    is_current = all(line.paid_at - entry.at <= _A_DAY for entry in best.entries)
+    has_proof = any(order.proof_at for order in other.orders if order.id not in best.ids)
+    return is_recorded and is_current and not (has_proof or best.fits_other_line)
+
+
+def _sort_key(line: BankLine, candidate: Candidate) -> tuple[object, ...]:
+    return (
+        not candidate.is_likely,
+        not is_identified(line, candidate),
+        not candidate.entries,
+        not candidate.is_named,
+        len(candidate.orders),
+        -candidate.confidence,
+        not candidate.is_exact,
+        candidate.unrecorded > 0,
+        not any(order.proof_at for order in candidate.orders),
+        sum((entry.distance(line) for entry in candidate.entries), timedelta()),
+        abs(candidate.at - line.paid_at),
+    )
+
+
+def _effect(candidate: Candidate) -> object:
+    """Identify a candidate. One courier's recorded sums of one amount are interchangeable."""
+    if candidate.entries and candidate.entries[0].is_from_courier:
+        return candidate.entries[0].payer_id, candidate.unrecorded_fee
+    return candidate.ids
+
+
+def _may_be_paid(line: BankLine, candidate: Candidate, order: Order) -> bool:
+    """Check an order's status. Only its own code points to one that is cancelled or long over."""
+    if order.confirmed_at and order.confirmed_at > line.paid_at + PAID_BEFORE_ORDERING:
+        return False
+    if order.status is OrderStatus.CONFIRMED and order.is_payable:
+        return True
+    late_by = line.paid_at - (order.expires_at or order.confirmed_at or line.paid_at)
+    if order.is_payable and late_by < MAY_STILL_BE_PAID:
+        return True
+    return is_identified(line, candidate) and not candidate.is_sum and late_by < SEARCHED_WITHIN
+
+
+def _rate(line: BankLine, candidate: Candidate, tenant: Tenant, arrived: OpenCredits) -> Candidate:
+    """Take the lowest rating of any aspect. A code and a name each raise it by one step."""
+    calendar = BankCalendar.of(tenant)
+    ratings = [
+        _rate_origin(line, candidate, tenant),
+        _rate_amount(line, candidate),
+        _rate_debts(candidate),
+        *(_rate_entry(line, entry, calendar) for entry in candidate.entries),
+        *(_rate_order(line, order, calendar) for order in candidate.orders),
+    ]
+    level = min(ratings) + candidate.is_named + is_identified(line, candidate)
+    confidence = Confidence(min(level, Confidence.STRONG))
+
+    if not candidate.can_be_accepted:
+        confidence = Confidence.POSSIBLE
+    if _has_own_line(line, candidate, arrived):
+        confidence = Confidence.WEAK
+    return replace(
+        candidate, confidence=confidence, fits_other_line=_fits_other_line(candidate, arrived)
+    )
+
+
+def _fits_other_line(candidate: Candidate, arrived: OpenCredits) -> bool:
+    if candidate.is_exact or not candidate.entries:
+        return False
+    near = range(candidate.expected.low, candidate.expected.high + 1)
+    return bool(arrived.amounts.intersection(near) - {candidate.amount})
+
+
+def _rate_origin(line: BankLine, candidate: Candidate, tenant: Tenant) -> Confidence:
+    """Doubt that a marked line is a customer's; less so if the mark may be her own remark."""
+    receipts = [entry for entry in candidate.entries if entry.kind is LinkKind.RECEIPT]
+    is_payout = line.origin is LineOrigin.PAYOUT and any(each.is_from_courier for each in receipts)
+    if line.origin is None or is_payout or not (receipts or candidate.orders):
+        return Confidence.STRONG
+    if is_marked_by_bank(line.text, tenant.payment_settings.bank_accounts):
+        return Confidence.WEAK
+    return Confidence.POSSIBLE
+
+
+def _rate_amount(line: BankLine, candidate: Candidate) -> Confidence:
+    """Doubt a near amount that is neither rounded nor the price: it may be another's code."""
+    smallest_coin = (max_distance(line.currency) + 1) // 10
+    is_rounded = line.whole_amount % smallest_coin == 0
+    if is_rounded or candidate.is_exact or line.whole_amount == candidate.expected.low:
+        return Confidence.STRONG
+    return Confidence.POSSIBLE
+
+
+def _rate_debts(candidate: Candidate) -> Confidence:
+    """Doubt what private money often equals: a sale on credit, or some of many orders."""
+    unproved = [order for order in candidate.orders if order.proof_at is None]
+    may_be_chance = len(unproved) > 2 or any(order.collect_later for order in unproved)
+    return Confidence.POSSIBLE if may_be_chance else Confidence.STRONG
+
+
+def _rate_entry(line: BankLine, entry: RecordedEntry, calendar: BankCalendar) -> Confidence:
+    is_payout = entry.is_from_courier and line.origin is LineOrigin.PAYOUT
+    is_close = entry.distance(line) <= _A_DAY
+    if entry.is_newer_than(line, calendar):
+        return Confidence.POSSIBLE if is_close else Confidence.WEAK
+
+    was_awaited = entry.placed_at is not None and line.paid_at <= entry.at
+    if entry.distance(line) > MAX_GAP:
+        return Confidence.POSSIBLE if was_awaited or is_payout else Confidence.WEAK
+    return Confidence.STRONG if is_close or was_awaited or is_payout else Confidence.POSSIBLE
+
+
+def _rate_order(line: BankLine, order: Order, calendar: BankCalendar) -> Confidence:
+    expects_transfer = order.needs_proof or order.proof_at is not None
+    expects_cash = order.is_paid_at_hand_over and not (expects_transfer or order.is_on_credit)
+    if expects_cash:
+        return Confidence.WEAK
+
+    placed_at = order.confirmed_at or line.paid_at
+    if is_older(line, placed_at, calendar):
+        return Confidence.POSSIBLE if placed_at - line.paid_at <= _A_DAY else Confidence.WEAK
+    was_abandoned = (
+        order.status is OrderStatus.EXPIRED
+        and order.proof_at is None
+        and line.paid_at - (order.expires_at or placed_at) > _A_DAY
+    )
+    return Confidence.STRONG if expects_transfer and not was_abandoned else Confidence.POSSIBLE
+
+
+def _has_own_line(line: BankLine, candidate: Candidate, arrived: OpenCredits) -> bool:
+    is_claimed = any(arrived.is_claimed(key, beside=line) for key in candidate.ids)
+    return is_claimed and not is_identified(line, candidate)

@@ -1,0 +1,57 @@
+"""Writes the stock history."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.value_objects.catalogue.stock import (
+    CountReason,
+    MovementKind,
+    StockCause,
+)
+from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.infrastructure.persistence.base.bulk import insert_many
+from commerce_agent.infrastructure.persistence.catalogue.stock_losses import record_losses
+from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
+from shared.kernel.audit_actor import current_actor
+from shared.kernel.ids import TenantId, new_id
+
+
+def movement_row(
+    tenant_id: TenantId, variant_id: VariantId, kind: MovementKind, on_hand: int, reserved: int = 0
+) -> dict[str, Any]:
+    actor = current_actor()
+    return {
+        "tenant_id": tenant_id,
+        "id": new_id(),
+        "variant_id": variant_id,
+        "kind": kind.value,
+        "on_hand": on_hand,
+        "reserved": reserved,
+        "actor": actor.name,
+        "via": actor.via.value if actor.via and actor.name else "",
+    }
+
+
+async def record_stock_adjustments(
+    connection: AsyncConnection,
+    tenant_id: TenantId,
+    added: Mapping[VariantId, int],
+    cause: StockCause = StockCause(),  # noqa: B008 - immutable
+) -> None:
+    """Record stock movements for changes to the quantity on hand that no order made.
+
+    A sale elsewhere is stored as a count with a receipt id, which release 0.3.0 can read.
+    """
+    costs = {variant_id: cost.amount for variant_id, cost in cause.costs.items()}
+    kind = MovementKind.COUNTED if cause.kind is MovementKind.SOLD_ELSEWHERE else cause.kind
+    rows = [
+        movement_row(tenant_id, variant_id, kind, number)
+        | {"note": cause.note, "receipt_id": cause.receipt_id, "cost": costs.get(variant_id)}
+        for variant_id, number in added.items()
+        if number
+    ]
+    await insert_many(connection, stock_movements, rows)
+    if cause.reason is CountReason.STOCKTAKE:
+        await record_losses(connection, tenant_id, [row["id"] for row in rows])

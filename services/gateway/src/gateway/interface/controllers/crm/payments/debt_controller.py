@@ -1,0 +1,91 @@
+"""Routes for a customer's debts: opening balances, and a payment for the oldest first."""
+
+from fastapi import APIRouter
+
+from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.services.orders.debts import DebtService
+from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from gateway.crm.dependencies import CurrentCaller, Service
+from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.payments.manual_payment_controller import Recorder
+from gateway.interface.errors import errors
+from gateway.interface.schemas.deposits import OpeningBalanceCorrection, OpeningBalanceCreate
+from gateway.interface.schemas.orders import OrderResponse
+from gateway.interface.schemas.payments import PaymentResponse
+from gateway.interface.schemas.receipts import DebtPaymentRecord
+
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=OrderRoute)
+
+
+@router.post(
+    "/customers/{customer_id}/opening-balances",
+    status_code=201,
+    response_model=OrderResponse,
+    responses=errors(409),
+)
+async def add_opening_balance(
+    customer_id: CustomerId,
+    body: OpeningBalanceCreate,
+    tenant: Recorder,
+    caller: CurrentCaller,
+    balances: Service[OpeningBalanceService],
+) -> Order:
+    """Enter what a customer owed before the shop kept its books here.
+
+    It becomes a silent order with `is_opening_balance`, which is paid or waived like any other. It
+    is among the receivables, but not in the list of orders, the sales or the profit. Returns 422
+    `bad_opening_balance` or `bad_due_date`.
+    """
+    return await balances.add(
+        tenant,
+        customer_id,
+        body.amount.money(),
+        actor=caller.name,
+        note=body.note,
+        due_at=body.due_at,
+    )
+
+
+@router.post(
+    "/orders/{order_id}/correct-opening-balance",
+    response_model=OrderResponse,
+    responses=errors(409),
+)
+async def correct_opening_balance(
+    order_id: OrderId,
+    body: OpeningBalanceCorrection,
+    tenant: Recorder,
+    caller: CurrentCaller,
+    balances: Service[OpeningBalanceService],
+) -> Order:
+    """Correct or cancel an opening balance.
+
+    Returns 422 `bad_opening_balance` if more has been paid, and 409 `illegal_order_transition` if
+    it is paid in full or cancelled.
+    """
+    return await balances.correct(tenant, order_id, body.amount.money(), actor=caller.name)
+
+
+@router.post("/customers/{customer_id}/record-payment", responses=errors(409))
+async def record_debt_payment(
+    customer_id: CustomerId,
+    body: DebtPaymentRecord,
+    tenant: Recorder,
+    caller: CurrentCaller,
+    customers: Service[CustomerQueries],
+    debts: Service[DebtService],
+) -> PaymentResponse:
+    """Record one payment that settles a customer's receivables, the oldest first.
+
+    Opening balances come first, and parcels whose courier collects money are left out. Returns 409
+    `nothing_to_pay` without a debt, and 422 `amount_too_high` for more than all of them. Send an
+    `Idempotency-Key`, or a retry books the money again.
+    """
+    customer = await customers.get(tenant, customer_id)
+    owed = await debts.of_customer(tenant, customer.id)
+    payment = await debts.pay(
+        owed, method=body.method, amount=body.amount.money(), actor=caller.name, **body.options()
+    )
+    return PaymentResponse.of(payment)

@@ -1,0 +1,12 @@
+"""The task with which the messenger has the commerce agent check a chat's waiting order notices."""
+
+from typing import Final
+
+from shared.kernel.ids import ConversationId
+from shared.messaging.port import Queue, Task
+
+NOTICE_CHECK_TASK: Final = "notice.check"
+
+
+def notice_check_task(conversation_id: ConversationId) -> Task:
+    return Task(queue=Queue.CRM_TASKS, kind=NOTICE_CHECK_TASK, key=str(conversation_id))

@@ -1,0 +1,452 @@
+"""Pasted, PDF and photographed price lists, read by the worker with a scripted model."""
+
+import asyncio
+import html
+import io
+import json
+import re
+from contextlib import asynccontextmanager
+from datetime import timedelta
+
+import pytest
+import pytest_asyncio
+from PIL import Image, ImageDraw
+from playwright.async_api import expect
+from pypdf import PdfWriter
+
+from commerce_agent.bootstrap import build
+from shared.messaging.consume import consume
+from shared.messaging.platform import open_queue_runtime
+from shared.messaging.port import Queue
+from tests.support.browser import open_browser
+from tests.support.commerce.documents import a_pdf
+from tests.support.console import PHONE, page_problems
+from tests.support.fakes.fake_llm import FakeLlm, Fault, Hang, Say
+from tests.support.gateway.app import JPEG, a_key, a_shop, running, settings_for
+from tests.support.gateway.console import console_member, field_errors, finished, text_of
+from tests.support.gateway.served import served
+from tests.support.waiting import until
+
+IMPORT = "/console/products/import"
+CAKES = "*KUE BASAH*\n- Klepon Rp. 1500\n- Nagasari Rp. 2000\n- Bolu pandan 35rb/loyang"
+CAKE_PRICES = {"Klepon": 1500, "Nagasari": 2000, "Bolu pandan": 35_000}
+DISHES = [
+    f"{dish} {kind}"
+    for dish in ("Nasi Goreng", "Mi Goreng", "Mi Rebus", "Kwetiau", "Bihun")
+    for kind in ("Ayam", "Sapi", "Udang", "Cumi", "Bakso", "Sosis")
+]
+MENU = {name: thousands for thousands, name in enumerate(DISHES, 12)}
+
+
+def settings_of(database):
+    usual = settings_for(database)
+    security = usual.security.model_copy(update={"outbound_allow_hosts": ("127.0.0.1",)})
+    moment = timedelta(milliseconds=50)
+    queue = usual.queue.model_copy(
+        update={"queue_poll_seconds": moment, "worker_drain_seconds": moment}
+    )
+    return usual.model_copy(update={"security": security, "queue": queue})
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def http(gateway_db):
+    async with running(settings_of(gateway_db)) as client:
+        yield client
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def working(gateway_db):
+    """A context in which the commerce agent takes tasks."""
+    settings = settings_of(gateway_db)
+    async with open_queue_runtime(settings) as work, build(settings, work) as agent:
+
+        @asynccontextmanager
+        async def run():
+            stop = asyncio.Event()
+            loop = consume(
+                work.queue, [Queue.CRM_TASKS], agent.routes, stop=stop, settings=settings.queue
+            )
+            task = asyncio.create_task(loop)
+            try:
+                yield
+            finally:
+                stop.set()
+                await task
+
+        yield run
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def worker(working):
+    async with working():
+        yield
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def llm(http, gateway_db, shop):
+    async with FakeLlm() as server:
+        config = {"provider": "openai_compatible", "model": "m", "base_url": server.openai_url}
+        config |= {"api_key": "sk-test", "sees_images": True}
+        saved = await http.put(
+            "/v1/llm-configs/own", json=config, headers=await a_key(gateway_db, shop)
+        )
+        assert saved.is_success, saved.text
+        await gateway_db.execute(
+            "UPDATE tenants SET llm_config_name = 'own' WHERE id = $1", shop.id
+        )
+        yield server
+
+
+class Importer:
+    def __init__(self, http, database, shop, headers):
+        self.http = http
+        self.database = database
+        self.shop = shop
+        self.headers = headers
+        self.address = ""
+
+    async def paste(self, text):
+        sent = await self.http.post(
+            f"{IMPORT}/text/upload", data={"text": text}, headers=self.headers
+        )
+        self.address = sent.headers["hx-redirect"]
+
+    async def send(self, *contents):
+        files = [("file", ("daftar", content)) for content in contents]
+        sent = await self.http.post(f"{IMPORT}/upload", files=files, headers=self.headers)
+        self.address = sent.headers.get("hx-redirect")
+        return sent
+
+    async def page(self):
+        text = await finished(self.http, self.address, self.headers)
+        return " ".join(html.unescape(text).split())
+
+    async def post(self, path, **fields):
+        return await self.http.post(f"{self.address}/{path}", data=fields, headers=self.headers)
+
+    async def apply(self):
+        await self.page()
+        await self.post("apply")
+        await self.page()
+        return await self.prices()
+
+    async def prices(self):
+        rows = await self.database.fetch(
+            "SELECT trim(p.name || ' ' || v.name), v.price FROM variants v"
+            " JOIN products p ON p.id = v.product_id WHERE v.tenant_id = $1 AND v.active",
+            self.shop.id,
+        )
+        return dict(map(tuple, rows))
+
+
+@pytest.fixture
+def importer(http, gateway_db, shop, owner):
+    return Importer(http, gateway_db, shop, owner)
+
+
+def rows(*found, **more):
+    return Say(json.dumps({"rows": found, **more}))
+
+
+def row(name, price, line=None, **more):
+    return {"name": name, "price": price, "line": line, **more}
+
+
+def menu_picture(form="JPEG"):
+    image = Image.new("RGB", (700, 1300), "ivory")
+    draw = ImageDraw.Draw(image)
+    for line, (name, price) in enumerate(MENU.items(), 1):
+        draw.text((50, 40 * line), name, "black", font_size=28)
+        draw.text((600, 40 * line), str(price), "black", font_size=28)
+    output = io.BytesIO()
+    image.save(output, form)
+    return output.getvalue()
+
+
+def text_and_scan():
+    writer = PdfWriter()
+    for part in (a_pdf(CAKES), menu_picture("PDF")):
+        writer.append(io.BytesIO(part))
+    output = io.BytesIO()
+    writer.write(output)
+    return output.getvalue()
+
+
+async def test_a_text_sells_only_at_prices_that_it_has_or_she_enters(
+    importer, llm, worker, http, gateway_db, shop, owner
+):
+    choices = [row("Boba", "+3k", 2), row("Keju", "5k", 2)]
+    llm.script(
+        rows(
+            row("Es Teh", "5k", 1, variant="Kecil", options=["a"]),
+            row("Es Teh", "8k", 1, variant="Jumbo", options=["a"]),
+            row("Telur", "28rb", 3, unit="kg", weighed=True),
+            row("Soto", "18rb", 4),
+            row("Gulai", "25rb", 6, stock=0),
+            groups=[{"id": "a", "name": "Topping", "multiple": True, "choices": choices}],
+        )
+    )
+    await importer.paste(
+        "Es Teh kecil 5k jumbo 8k\nboba +3k keju +4k\n\n"
+        "Telur 28rb/kg\nSoto 13rb\nRawon 20rb\nGulai (habis) 25rb"
+    )
+
+    page = await importer.page()
+    assert "Rows without a certain price: 1." in page
+    assert "Options without a certain price are left out: Keju." in page
+    assert "Rows that are left out: 1." in page
+    assert "<li>Rawon 20rb</li>" in page
+    assert 'value="Boba"' in await text_of(http, f"{importer.address}/groups/0", owner)
+    assert "price" in field_errors(await importer.post("rows", name="Rawon", price="mahal"))
+    await importer.post("rows", name="Rawon", price="20rb")
+    await importer.page()
+    await importer.post("groups/0", name="Topping", **{"choice-1": "Keju", "surcharge-1": "4.000"})
+    assert await importer.prices() == {}
+
+    prices = await importer.apply()
+    assert prices == {
+        "Es Teh Kecil": 5000,
+        "Es Teh Jumbo": 8000,
+        "Telur": 1400,
+        "Gulai": 25_000,
+        "Rawon": 20_000,
+    }
+    listed = await http.get(
+        f"/v1/crm/tenants/{shop.id}/products", headers=await a_key(gateway_db, shop)
+    )
+    products = {product["name"]: product for product in listed.json()["data"]}
+    [choice] = products["Es Teh"]["option_groups"][0]["choices"]
+    assert (choice["name"], choice["surcharge"]["amount"]) == ("Keju", 4000)
+    counted = await gateway_db.fetch(
+        "SELECT sku FROM variants WHERE tenant_id = $1 AND track_stock", shop.id
+    )
+    assert [variant["sku"] for variant in counted] == ["GULAI"]
+
+
+async def test_an_exact_number_of_choices_is_shown_and_can_be_changed(
+    importer, llm, worker, http, owner
+):
+    group = {"id": "a", "name": "Lauk", "exactly": 3, "choices": [{"name": "Tahu"}]}
+    llm.script(rows(row("Nasi", "9k", 1, options=["a"]), groups=[group]))
+    await importer.paste("Nasi 9k\npilih dua lauk: tahu")
+    form = {"name": "Lauk", "multiple": "true", "choice-0": "Tahu", "surcharge-0": "0"}
+
+    assert "Choose exactly 3" in await importer.page()
+    assert 'value="3"' in await text_of(http, f"{importer.address}/groups/0", owner)
+    assert "exactly" in field_errors(await importer.post("groups/0", exactly="1", **form))
+    await importer.post("groups/0", exactly="2", **form)
+    assert "Choose exactly 2" in await importer.page()
+
+
+async def test_a_text_without_a_model_shows_every_price(importer, worker):
+    await importer.paste("\n".join(f"{name} {price}rb/porsi" for name, price in MENU.items()))
+
+    shown = re.findall(r"<span>([\w ]+)</span> <strong>Rp(\d+).000/porsi", await importer.page())
+
+    assert {name: int(price) for name, price in shown} == MENU
+
+
+async def test_a_preview_says_what_stays_of_known_dishes(importer, worker, gateway_db, shop):
+    await importer.send(b"name,price\nSoto,9000\nMi,8000")
+    await importer.apply()
+    await gateway_db.execute(
+        "UPDATE variants SET sold_out_until = '2100-01-01' WHERE tenant_id = $1 AND sku = 'SOTO'",
+        shop.id,
+    )
+
+    await importer.send(b"name,variant,price,not_counted\nSoto,,9500,ya\nMi,Jumbo,12000,ya")
+
+    page = await importer.page()
+    assert "Sold out today: 1." in page
+    assert "without a name stays on sale at its own price. (Row 3)" in page
+    assert ">Yes</td>" in page
+
+
+async def test_a_long_list_resumes_after_a_cut_off_a_restart_and_a_failure(
+    importer, llm, working, http, owner
+):
+    everything = rows(*(row(f"Kue K{line}", f"{line}rb", line) for line in range(1, 61)))
+    llm.script(
+        Say('{"rows":[{"name":', finish="length"), everything, Hang(), Fault(401), everything
+    )
+    await importer.paste("\n".join(f"Kue K{line} {line}rb" for line in range(1, 61)))
+
+    async def is_at_second_part():
+        return len(llm.requests) == 3
+
+    async with working():
+        await until(is_at_second_part)
+    assert "25 of 60 lines" in await text_of(http, importer.address, owner)
+
+    async with working():
+        assert "did not answer (model_key_invalid)" in await importer.page()
+        assert await importer.apply() == {}
+        await importer.post("preview")
+        assert await importer.apply() == {f"Kue K{line}": line * 1000 for line in range(1, 61)}
+    parts = [re.search(r"from (\d+ to \d+)", str(request.messages))[1] for request in llm.requests]
+    assert parts == ["1 to 50", "1 to 25", *["26 to 60"] * 3]
+
+
+@pytest.mark.parametrize(
+    ("answer", "message"),
+    [
+        (Say('{"rows":[{"name":"Soto","price":"15k"}]}', finish="length"), "was cut off"),
+        (Say('{"rows":[{"name":"Soto","price":"15k"},{"na'), "was cut off"),
+        (Say("Menu yang bagus!"), "could not be used"),
+        (rows(), "found no products"),
+    ],
+)
+async def test_an_unusable_answer_says_so_and_saves_nothing(importer, llm, worker, answer, message):
+    llm.rule = lambda _: answer
+    await importer.send(JPEG)
+
+    assert message in await importer.page()
+    assert await importer.apply() == {}
+
+
+async def test_a_reading_counts_against_the_budget_and_text_can_do_without(
+    importer, llm, worker, http, gateway_db, shop
+):
+    key = await a_key(gateway_db, shop)
+    await http.put("/v1/llm-budget", json={"tokens_per_day": 2}, headers=key)
+    llm.script(rows(row("Soto", "15k")))
+    await importer.send(JPEG, JPEG)
+    assert "Too little of today's AI budget" in await importer.page()
+    assert await importer.apply() == {}
+
+    await importer.paste(CAKES)
+    assert "Continue without the AI" in await importer.page()
+    await importer.post("skip-model")
+    assert await importer.apply() == CAKE_PRICES
+    assert len(llm.requests) == 1
+
+
+async def test_a_pdfs_text_and_scanned_page_are_read_and_then_deleted(
+    importer, llm, worker, http, gateway_db, owner
+):
+    unquoted = '{"rows":[{"name":"Soto","price":150.000},{"name":"Alamat","price":"12.000"}]}'
+    llm.script(rows(row("Klepon", "Rp. 1500", 2)), Say(f"```json\n{unquoted}\n```"))
+    await importer.send(text_and_scan())
+    await importer.page()
+    picture = f"{importer.address}/pictures/0"
+    _, stranger = await console_member(gateway_db, await a_shop(gateway_db))
+
+    assert [len(request.images) for request in llm.requests] == [0, 1]
+    assert (await http.get(picture, headers=owner)).headers["content-type"] == "image/jpeg"
+    assert (await http.get(picture, headers=stranger)).status_code == 404
+    await importer.post("rows/3/remove")
+    assert await importer.apply() == {"Klepon": 1500, "Soto": 150_000}
+    [run] = await gateway_db.fetch(
+        "SELECT * FROM import_runs WHERE id = $1", importer.address[-36:]
+    )
+    assert (run["file"], run["pictures"], b"Nagasari" in run["run"]) == (None, None, False)
+
+
+async def test_without_a_model_text_is_read_and_pictures_are_refused(importer, worker):
+    assert "none is connected" in field_errors(await importer.send(JPEG))["file"]
+    await importer.send(menu_picture("PDF"))
+    assert "none is connected" in await importer.page()
+    await importer.send(a_pdf(CAKES, password="rahasia"))
+    assert "has a password" in await importer.page()
+
+    await importer.send(text_and_scan())
+    assert "were not read: 1." in await importer.page()
+    assert await importer.apply() == CAKE_PRICES
+
+
+async def test_unusable_pictures_are_refused_at_once(importer, llm, gateway_db, shop):
+    assert "at most 10" in field_errors(await importer.send(*[JPEG] * 11))["file"]
+    assert "one file" in field_errors(await importer.send(JPEG, CAKES.encode()))["file"]
+    assert "damaged" in field_errors(await importer.send(menu_picture()[:900]))["file"]
+
+    await gateway_db.execute(
+        "UPDATE llm_configs SET sees_images = false WHERE tenant_id = $1", shop.id
+    )
+    assert "not set to see photos" in field_errors(await importer.send(JPEG))["file"]
+
+
+async def test_a_table_gets_only_its_columns_from_the_model(importer, llm, worker):
+    columns = {"Dagangan": "name", "Kulak": "cost", "Lepas": "price"}
+    llm.script(Say(json.dumps({"columns": columns})), Fault(401))
+    await importer.send(b"Dagangan;Kulak;Lepas\nTeh;3.000;5.000\nKopi;4.000;7.000\n")
+    assert "The AI has chosen these columns" in await importer.page()
+    assert await importer.apply() == {"Teh": 5000, "Kopi": 7000}
+
+    await importer.send(b"Dagangan;Lepas\nTeh;6.000\nKopi;8.000\n")
+    assert await importer.apply() == {"Teh": 6000, "Kopi": 8000}
+    await importer.paste("Nama\tHarga\nTeh\t6.500")
+    assert "Import 1 row" in await importer.page()
+    assert len(llm.requests) == 2
+
+
+async def test_a_price_column_that_is_mostly_zero_is_questioned_but_not_replaced(importer):
+    await importer.send(b"Nama;HNA;Harga\nTeh;3000;0\nKopi;4000;0\nSusu;900000;7000\n")
+
+    assert "If another column has it, choose that one" in await importer.page()
+    assert await importer.apply() == {"Susu": 7000}
+
+
+async def test_a_text_whose_commas_look_like_columns_is_read_as_rows(importer, llm, worker):
+    llm.script(Say('{"columns":{},"is_table":false}'), rows(row("Soto", "15rb", 1)))
+    await importer.paste("Ada soto 15rb ya, bisa antar\nPesan sekarang, terima kasih")
+
+    assert await importer.apply() == {"Soto": 15_000}
+
+
+@pytest.mark.browser
+async def test_a_photographed_menu_sells_after_at_most_ten_taps(
+    importer, llm, worker, gateway_db, shop, owner
+):
+    misread = MENU | {"Bihun Ayam": 86}
+    llm.script(
+        rows(
+            *(row(name, price, category="Makanan") for name, price in misread.items()),
+            thousands=True,
+        )
+    )
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(viewport=PHONE, locale="en", has_touch=True)
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        taps = []
+
+        async def tap(target):
+            taps.append(target)
+            await target.tap()
+
+        def button(name):
+            return page.get_by_role("button", name=name)
+
+        await page.goto(f"{url}/console/products")
+        await tap(page.get_by_role("link", name="Use my price list"))
+        async with page.expect_file_chooser() as opened:
+            await tap(page.get_by_label("Photos or a file"))
+        chooser = await opened.value
+        await chooser.set_files(
+            {"name": "menu.jpg", "mimeType": "image/jpeg", "buffer": menu_picture()}
+        )
+        taps += ["the gallery", "the photo"]
+        await tap(button("Check the file"))
+
+        await tap(button("Bihun Ayam Rp86.000"))
+        price = page.get_by_role("dialog").get_by_label("Price")
+        await tap(price)
+        await price.fill("36.000")
+        await tap(button("Save"))
+        await expect(button("Bihun Ayam Rp36.000")).to_be_in_viewport()
+        await expect(page.get_by_role("group", name="Picture 1")).to_be_in_viewport(ratio=0.9)
+        assert await page_problems(page) == []
+        assert await importer.prices() == {}
+        await tap(button("Import 30 rows"))
+        await expect(page.get_by_text("The import has finished.")).to_be_visible()
+
+        assert len(taps) <= 10
+        assert await importer.prices() == {name: price * 1000 for name, price in MENU.items()}
+        await page.goto(f"{url}/console/orders/new")
+        await button("Add Bihun Ayam").tap()
+        await page.get_by_label("Cash", exact=True).tap()
+        await button("Complete the sale").tap()
+        await expect(page.locator("main").get_by_role("status")).to_contain_text(
+            "Sold for Rp36.000"
+        )

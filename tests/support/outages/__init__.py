@@ -1,0 +1,1 @@
+"""The outage drill: a shop that sells while one outside service is broken."""
