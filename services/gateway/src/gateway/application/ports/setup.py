@@ -2,12 +2,16 @@
 
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import Protocol
+from typing import Final, Protocol
 
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.entities.tenant import Tenant
 from shared.kernel.ids import TenantId
+
+FIRST_SALE_STEPS: Final = ("model", "catalogue", "payment", "shipping", "alerts", "whatsapp")
+"""The model comes first because it reads the price list, and the number last because it lets
+customers in."""
 
 
 class SetupStore(Protocol):
@@ -72,7 +76,7 @@ class SetupProgress:
 
     @property
     def steps(self) -> dict[str, bool]:
-        """The checklist's steps in their order, and whether each is done."""
+        """Every step, including those that a sale does not need, and whether each is done."""
         later = "model catalogue knowledge alerts shipping payment test_order whatsapp"
         first = {"profile": self.profile and self.hours}
         steps = first | {name: getattr(self, name) for name in later.split()}
@@ -81,6 +85,16 @@ class SetupProgress:
     @property
     def is_complete(self) -> bool:
         return all(self.steps.values())
+
+    @property
+    def first_sale_steps(self) -> dict[str, bool]:
+        """The steps that the console asks for, in their order, and whether each is done."""
+        steps = self.steps
+        return {name: steps[name] for name in FIRST_SALE_STEPS}
+
+    @property
+    def is_ready_to_sell(self) -> bool:
+        return all(self.first_sale_steps.values())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
