@@ -30,6 +30,7 @@ ROOT_PAGES = {
     ROOT / "README.md": PAGES / "index.md",
     ROOT / "CHANGELOG.md": PAGES / "changelog.md",
     ROOT / "CONTRIBUTING.md": PAGES / "contributing.md",
+    ROOT / "SECURITY.md": PAGES / "security.md",
     ROOT / "bench" / "README.md": PAGES / "benchmarks.md",
 }
 # The theme breaks long variable names and routes in the middle of a word.
