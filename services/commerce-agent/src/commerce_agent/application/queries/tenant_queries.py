@@ -30,6 +30,8 @@ class TenantRow:
     storefront_enabled: bool = False
     cost_rates: Mapping[str, str] = field(default_factory=dict)
     restore: RestoreReview | None = None
+    serves_at_once: bool = False
+    """As in `DeliveryRules`."""
 
     @property
     def rates(self) -> CostRates:

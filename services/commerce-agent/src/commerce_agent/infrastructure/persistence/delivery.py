@@ -36,6 +36,7 @@ def delivery_rules_row(rules: DeliveryRules) -> Row:
         "default_grams": rules.default_grams,
         "takes_times": rules.takes_times,
         "lead_minutes": rules.lead_time // timedelta(minutes=1),
+        **({"serves_at_once": True} if rules.serves_at_once else {}),
         "account": account
         and {
             "provider": account.provider.value,
@@ -62,6 +63,7 @@ def to_delivery_rules(stored: Mapping[str, Any]) -> DeliveryRules:
         default_grams=stored["default_grams"],
         takes_times=stored["takes_times"],
         lead_time=timedelta(minutes=stored["lead_minutes"]),
+        serves_at_once=stored.get("serves_at_once", False),
         account=account
         and CourierAccount(
             provider=RateProvider(account["provider"]),

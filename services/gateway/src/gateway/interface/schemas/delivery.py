@@ -92,7 +92,7 @@ class DeliveryRulesBody(RequestBody):
     lead_minutes: int = Field(default=0, strict=True, ge=0, le=14 * 24 * 60)
 
     def applied_to(self, rules: DeliveryRules) -> DeliveryRules:
-        """Replace everything but the courier account."""
+        """Replace everything but the courier account and `serves_at_once`."""
         return replace(
             rules,
             area=self.area.area(),

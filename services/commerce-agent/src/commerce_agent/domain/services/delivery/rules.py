@@ -159,6 +159,7 @@ class Area:
 
 MAX_ZONES: Final = 50
 MAX_LEAD_TIME: Final = timedelta(days=14)
+DEFAULT_PREPARATION_TIME: Final = timedelta(minutes=15)
 
 
 class BadDeliveryRules(Invalid):
@@ -217,6 +218,8 @@ class DeliveryRules:
     lead_time: timedelta = timedelta(0)
     """The shortest time from the recap to a chosen time."""
     account: CourierAccount | None = None
+    serves_at_once: bool = False
+    """True if orders are made and leave at once, like food."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "home_city", optional_line(self.home_city, field="home_city"))
@@ -227,6 +230,11 @@ class DeliveryRules:
         if not timedelta(0) <= self.lead_time <= MAX_LEAD_TIME:
             raise BadDeliveryRules("the lead time must be between 0 and 14 days")
         _validate_weight(self.default_grams)
+
+    @property
+    def preparation_time(self) -> timedelta | None:
+        """The time allowed for an order that leaves at once; ``None`` if the shop has none."""
+        return (self.lead_time or DEFAULT_PREPARATION_TIME) if self.serves_at_once else None
 
     @property
     def has_fees(self) -> bool:

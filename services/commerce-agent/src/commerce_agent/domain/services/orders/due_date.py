@@ -12,12 +12,15 @@ from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay, not_b
 from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours
 
 
-def due_date_of(order: Order, hours: BusinessHours, *, at: datetime) -> DueDate | None:
+def due_date_of(
+    order: Order, hours: BusinessHours, *, at: datetime, preparation_time: timedelta | None = None
+) -> DueDate | None:
     """Return the due date of an order that was changed ``at``.
 
     It is the agreed time, or else the ready day, or else when the order could first be sent. An
-    agreed time is overdue once it has passed, and any other after one working day. An order keeps
-    its due date when it leaves the shop, and loses it if it ends before that.
+    agreed time is overdue once it has passed, an order that `leaves_at_once` after the shop's
+    ``preparation_time``, and any other after one working day. An order keeps its due date when it
+    leaves the shop, and loses it if it ends before that.
     """
     if order.fulfilment_status.is_dispatched:
         return order.due_date
@@ -36,12 +39,28 @@ def due_date_of(order: Order, hours: BusinessHours, *, at: datetime) -> DueDate 
         due = not_before(order.ready, min(running.at, at) if running else at)
         if running and running.at == due:
             return running
-        overdue_at = _one_working_day_after(due, hours)
+        if preparation_time and leaves_at_once(order, serves_at_once=True):
+            # Food that is ordered just before closing time is still made that day.
+            overdue_at = hours.next_opening(due) + preparation_time
+        else:
+            overdue_at = _one_working_day_after(due, hours)
     else:
         due = not_before(order.ready, order.confirmed_at)
         overdue_at = None
     starts_at = start_of_day(due, hours.zone.key) if order.ready else due
     return DueDate(at=due, starts_at=starts_at, overdue_at=overdue_at)
+
+
+def leaves_at_once(order: Order, serves_at_once: bool) -> bool:
+    """Check for an order that is neither a courier's parcel nor has a product's ready day."""
+    has_courier = bool(order.delivery and order.delivery.quote)
+    return serves_at_once and not has_courier and order.ready is None
+
+
+def needs_label(order: Order, serves_at_once: bool) -> bool:
+    """Check for an order that is sent as a parcel."""
+    is_sent = order.delivery is not None and not order.is_pick_up
+    return is_sent and not leaves_at_once(order, serves_at_once)
 
 
 def _may_be_sent(order: Order) -> bool:

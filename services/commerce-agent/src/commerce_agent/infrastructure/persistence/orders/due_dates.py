@@ -1,4 +1,4 @@
-"""Stores an order's due date, which follows from the order and its shop's opening hours."""
+"""Stores an order's due date, which follows from the order and its shop's times."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -26,7 +26,9 @@ async def refresh_due_date(
     row = (await connection.execute(query)).mappings().one()
     tenant = to_tenant(row)
     hours = opening_hours(tenant.business_hours, tenant.profile.hours)
-    order.plan_due_date(due_date_of(order, hours, at=row["changed_at"]))
+    preparation_time = tenant.delivery.preparation_time
+    due_date = due_date_of(order, hours, at=row["changed_at"], preparation_time=preparation_time)
+    order.plan_due_date(due_date)
 
 
 def due_date_row(due: DueDate | None) -> Row:

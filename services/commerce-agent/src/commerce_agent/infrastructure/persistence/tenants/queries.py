@@ -47,4 +47,10 @@ class SqlTenantQueries:
 
 
 def _to_row(row: Mapping[Any, Any]) -> TenantRow:
-    return from_row(TenantRow, row, profile=to_profile(row["profile"]), restore=to_restore(row))
+    return from_row(
+        TenantRow,
+        row,
+        profile=to_profile(row["profile"]),
+        restore=to_restore(row),
+        serves_at_once=row["delivery"].get("serves_at_once", False),
+    )

@@ -111,6 +111,7 @@ FIELDS: Final = {
     "home_city": N_("City"),
     "default_grams": N_("Default weight (g)"),
     "takes_times": N_("Customers choose a time"),
+    "serves_at_once": N_("Orders leave at once"),
     "lead_minutes": N_("Preparation time"),
     "account": N_("Account"),
     "couriers": N_("Couriers"),
