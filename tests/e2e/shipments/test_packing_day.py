@@ -41,7 +41,7 @@ async def test_twenty_orders_ship_with_couriers_and_labels_in_ten_taps(
         rows = page.locator("#packing-rows tbody tr")
 
         await tap(page.get_by_role("link", name="Orders"))
-        await tap(page.get_by_role("link", name="Packing"))
+        await tap(page.get_by_role("link", name="To send"))
         await tap(page.get_by_label("Select all"))
         await expect(page.locator("#ticked")).to_have_text("20 selected")
         await tap(page.get_by_role("button", name="Book couriers"))

@@ -34,7 +34,7 @@ async def test_a_few_taps_make_the_books_match_the_bank(bank, gateway_db, owner)
         async def press(name, within="main"):
             await page.locator(within).get_by_role("button", name=name).first.click()
 
-        await page.goto(f"{url}/console/payments")
+        await page.goto(f"{url}/console/payments?tab=received")
         await page.get_by_role("link", name="Bank", exact=True).click()
         await expect(page).to_have_url(url + PAGE)
         await expect(page.locator("[data-part=total]")).to_have_text("+Rp3.406.215,85")

@@ -75,9 +75,9 @@ async def test_each_order_is_in_one_tab_and_counted_once(http, clothes, owner, s
     for tab, orders in tabs.items():
         page = await text_of(http, f"{ORDERS}?tab={tab}", owner)
         assert set(re.findall(r'<tr id="o([^"]+)"', page)) == {each["number"] for each in orders}
-        assert re.findall(r'tab=(\w+)"[^<]*<b class="count">(\d+)', page) == [
+        assert re.findall(r'(?:tab=|console/)(\w+)"[^<]*<b class="count">(\d+)', page) == [
             ("unpaid", "2"),
-            ("to_send", "4"),
+            ("packing", "4"),
         ]
     assert (await text_of(http, ORDERS, owner)).count('<tr id="o') == 10
     assert 0 < await cost_of_list() <= cost_of_one
@@ -132,14 +132,18 @@ async def test_preparing_is_the_main_action_once_the_shop_uses_it(http, clothes,
 
 async def test_payments_opens_on_the_proofs_and_hides_what_is_unused(http, clothes, owner):
     page = await text_of(http, "/console/payments", owner)
-    assert ("tab=reconciliation" in page, "shared-payment" in page) == (False, False)
+    book = await text_of(http, "/console/payments?tab=received", owner)
+    tabs = re.search(r'<nav class="tabs".*?</nav>', page, re.DOTALL)[0]
+    assert re.findall(r'href="[^"]*?(\w+)"', tabs) == ["open", "received", "owed"]
+    assert ("tab=accounts" in book, "/payments/bank" in book) == (True, True)
+    assert ("tab=reconciliation" in book, "shared-payment" in page) == (False, False)
 
     await clothes.placed(method="cod")
     order = await with_proof(clothes)
 
     assert f"{order['id']}/approve-proof" in await text_of(http, "/console/payments", owner)
     refreshed = await text_of(http, "/console/payments?tab=open", owner | {"x-region": "payments"})
-    assert ("shared-payment" in refreshed, "approve-proof" in refreshed) == (True, False)
+    assert ("shared-payment" in refreshed, "approve-proof" in refreshed) == (True, True)
 
 
 @pytest.mark.browser

@@ -117,6 +117,35 @@ async def test_lists_sort_and_filter_by_the_shops_day_and_mark_what_is_overdue(
     assert ">Overdue<" not in await text_of(http, ORDERS, owner)
 
 
+@pytest.mark.parametrize("is_food", [True, False])
+async def test_only_food_is_due_in_minutes_counted_and_without_a_label(
+    http, owner, clothes, gateway_db, shop, is_food
+):
+    await clothes.must("PUT", "/delivery-rules", {"lead_minutes": 5})
+    await gateway_db.execute(
+        "UPDATE tenants SET delivery = delivery || jsonb_build_object('serves_at_once', $2::bool)"
+        " WHERE id = $1",
+        *(shop.id, is_food),
+    )
+    await clothes.must("PUT", "/delivery-rules", {"lead_minutes": 20})
+    sent = await clothes.paid()
+    pick_up = await clothes.placed(method="cash")
+
+    today = await text_of(http, PACKING, owner)
+    page = await text_of(http, f"{ORDERS}/{sent['id']}", owner)
+    home = await text_of(http, "/console/home", owner)
+
+    due = {name: datetime.fromisoformat(each) for name, each in sent["due_date"].items()}
+    assert due["overdue_at"] - due["at"] == timedelta(minutes=20 if is_food else 24 * 60)
+    assert (f", {due['overdue_at'].astimezone(ZONE):%H:%M}" in today) is is_food
+    assert (pick_up["id"] in today, "group=pick_up" not in today) == (is_food, is_food)
+    assert ("data-parcel" not in today, "Shipping label" not in page) == (is_food, is_food)
+    assert ("Orders to prepare" in home, "Parcels to pack" not in home) == (is_food, is_food)
+    assert ('data-count="orders">2<' in home) is is_food
+    assert "group=later" not in today
+    assert pick_up["id"] in await listed(http, owner, f"{PACKING}?group=pick_up")
+
+
 async def test_items_are_summed_by_day_variant_and_options(
     http, owner, clothes, packing_api, order_cake, monkeypatch
 ):
@@ -130,7 +159,7 @@ async def test_items_are_summed_by_day_variant_and_options(
 
     today, third, fifth = await days_of(http, owner)
 
-    assert today == "Today Orders: 2. Items: 6. Gamis M GAMIS-M × 6"
+    assert today == "Today Orders: 2. Items: 6. Gamis M × 6"
     assert "3 × Rasa: Cokelat 4 × Rasa: Keju" in third
     assert f"× 7 10:00 {named['number']} Ratna" in third
     assert HOSTILE not in await text_of(http, f"{PACKING}/items", owner)
@@ -163,4 +192,4 @@ async def test_the_list_fits_a_phone_and_prints_one_day(
         await expect(days).to_have_count(1)
         await page.emulate_media(media="print")
         await expect(days).to_contain_text("2 × Rasa: Keju")
-        await expect(page.get_by_role("link", name="Per hari")).to_be_hidden()
+        await expect(page.get_by_label("Tanggal kirim atau ambil")).to_be_hidden()

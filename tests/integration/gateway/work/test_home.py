@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from commerce_agent.infrastructure.persistence.work.kinds import KINDS
+from commerce_agent.infrastructure.persistence.work.kinds import KINDS, TO_PREPARE
 from shared.kernel.clock import utc_now
 from tests.support import rows
 from tests.support.browser import open_browser
@@ -61,17 +61,20 @@ async def test_badges_and_tabs_agree_with_home_for_each_member(http, work, owner
         status = await text_of(http, "/console/status", member)
         return json.loads(re.search(r"id=\"counts\" value='([^']+)'", status)[1])
 
-    each_once = {kind.english.title: 1 for kind in KINDS}
+    each_once = {kind.english.title: 1 for kind in KINDS if kind is not TO_PREPARE}
     assert await home() == each_once | {"Parcels to pack": 2}
-    assert await badges(owner) == {"inbox": 5, "orders": 1, "tickets": 2, "proposals": 1}
+    assert await badges(owner) == {"inbox": 5, "orders": 2, "tickets": 1, "proposals": 1}
     tab = await work.must("GET", "/conversations?view=needs_person")
     assert [chat["needs_person"] for chat in tab["data"]] == [True] * 5
     assert set(await home(packer)) == {
         *("Parcels to pack", "Orders for pick-up", "Orders for a later day"),
         "Failed courier bookings",
     }
-    assert await badges(packer) == {}
-    assert await badges(limited) == {"inbox": 0, "proposals": 0, "tickets": 1}
+    assert await badges(packer) == {"orders": 0}
+    assert await badges(limited) == {"inbox": 0, "orders": 1, "proposals": 0, "tickets": 0}
+    payments = await text_of(http, "/console/payments", owner)
+    for title in ("Transfers to confirm", "Were these orders paid?", "Money to return"):
+        assert title in payments
 
 
 async def test_a_promised_answer_waits_and_is_not_solved_until_staff_give_it(work, home):

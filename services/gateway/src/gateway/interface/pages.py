@@ -16,6 +16,7 @@ from starlette.routing import BaseRoute
 from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
+from commerce_agent.domain.services.orders.due_date import leaves_at_once, needs_label
 from commerce_agent.domain.services.orders.progress import stage_of
 from gateway.interface.formatting import reports
 from gateway.interface.formatting.badges import most_important
@@ -113,6 +114,8 @@ _templates.globals |= {
     "render_once": lambda *call: _render_once(translations.current_language.get(), *call),
     "limits": limits,
     "stage_of": stage_of,
+    "leaves_at_once": leaves_at_once,
+    "needs_label": needs_label,
     "form_version": form_version,
     "with_form_limits": _with_form_limits,
     "with_maxlength": lambda name, given: {"maxlength": (_form.get() or {}).get(name)} | given,

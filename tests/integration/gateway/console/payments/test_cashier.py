@@ -82,7 +82,7 @@ async def test_a_proof_waits_for_the_owner_until_staff_may_check(
         await send_proof(partial(SqlUnitOfWork, database), shop.id, UUID(orders_api.customer))
     waiting = await text_of(http, page, agent)
     assert (WAITS in waiting, "approve-proof" in waiting) == (True, False)
-    assert 'data-count="orders"' not in waiting
+    assert 'data-count="orders">1<' not in waiting
     assert "Payments to check" not in await text_of(http, "/console/home", agent)
 
     await orders_api.must("PATCH", "/agent-rights", {"check_proofs": True})

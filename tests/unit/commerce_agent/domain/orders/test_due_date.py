@@ -1,12 +1,13 @@
 """The rule that gives an order its due date."""
 
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 
 from commerce_agent.domain.services.orders.due_date import due_date_of
+from commerce_agent.domain.value_objects.delivery import ShippingQuote
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -28,12 +29,12 @@ def ready_on(day):
     return ReadyDay.first_from(date(2027, 1, day), CLOSED_ON_SUNDAY)
 
 
-def saved(order=None, *, at, **changes):
+def saved(order=None, *, at, preparation_time=None, **changes):
     order = order or replace(confirmed(), confirmed_at=january(4, 9))
     if "agreed" in changes:
         changes["delivery"] = replace(order.delivery, scheduled_for=changes.pop("agreed"))
     order = replace(order, **changes)
-    order.due_date = due_date_of(order, CLOSED_ON_SUNDAY, at=at)
+    order.due_date = due_date_of(order, CLOSED_ON_SUNDAY, at=at, preparation_time=preparation_time)
     return order
 
 
@@ -65,6 +66,23 @@ def test_a_paid_order_is_due_at_once_and_overdue_after_one_working_day(paid_at, 
 
     assert times(order) == (paid_at, overdue_at)
     assert not order.due_date.is_later(paid_at)
+
+
+def test_food_is_overdue_after_its_preparation_time_unless_it_has_a_day_or_a_courier():
+    def overdue_at(at, order=None, **changes):
+        food = saved(order, at=at, preparation_time=timedelta(hours=2), **PAID, **changes)
+        return food.due_date.overdue_at
+
+    quote = ShippingQuote(name="JNE", fee=0, address="", grams=1, expires_at=january(5))
+    parcel = replace(confirmed().delivery, quote=quote)
+    running = saved(at=january(4, 9), preparation_time=timedelta(hours=2), **PAID)
+
+    assert overdue_at(january(4, 10), running) == january(4, 11)
+    assert overdue_at(january(4, 16)) == january(4, 18)
+    assert overdue_at(january(4, 23)) == january(5, 10)
+    assert overdue_at(january(4, 10), agreed=january(4, 15)) == january(4, 15)
+    assert overdue_at(january(4, 10), ready=ready_on(6)) == january(7, 8)
+    assert overdue_at(january(4, 10), delivery=parcel) == january(5, 10)
 
 
 def test_later_changes_and_shipping_keep_the_due_date():

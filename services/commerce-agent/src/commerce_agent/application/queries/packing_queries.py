@@ -34,6 +34,8 @@ PACKING_GROUPS: Final[Mapping[PackingGroup, PackingFilter]] = {
     PackingGroup.LATER: PackingFilter(is_later=True),
     PackingGroup.PICK_UP: PackingFilter(is_pick_up=True, is_later=False),
 }
+TODAYS_ORDERS: Final = PackingFilter(is_later=False)
+"""The groups ``ready`` and ``pick_up`` together."""
 
 
 class PackingQueries(Protocol):

@@ -263,7 +263,13 @@ MENU: Final = (
         Scope.CONVERSATIONS_WRITE,
         about=N_("Orders and payments that the AI proposes from your chats"),
     ),
-    _section("payments", N_("Payments"), Scope.CUSTOMERS_READ),  # a packer has no use for it
+    _section(
+        "payments",
+        N_("Payments"),
+        Scope.CUSTOMERS_READ,  # a packer has no use for it
+        Link("payments?tab=accounts", N_("Account balances"), Scope.BANK_READ),
+        Link("payments/bank", N_("Bank lines"), Scope.BANK_READ),
+    ),
     _section("returns", N_("Returns"), Scope.ORDERS_READ),
     _section("customers", N_("Customers"), Scope.CUSTOMERS_READ),
     _section("vouchers", N_("Vouchers"), Scope.ORDERS_WRITE, about=N_("Discount codes")),

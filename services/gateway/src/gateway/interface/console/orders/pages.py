@@ -40,6 +40,7 @@ from gateway.interface.console.orders.photos import line_photos
 from gateway.interface.console.orders.sale_fields import Tendered
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.shipments.booking import booking_panel
+from gateway.interface.console.shipments.tabs import count_packing_tabs
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
@@ -114,7 +115,8 @@ async def order_list(view: CurrentView, which: Filter, cursor: str | None = None
         is_rest_overdue=is_rest_overdue,
         orders=orders,
         photos=await line_photos(view, *(each.order for each in orders.data)),
-        counts=await overviews.count_tabs(view.tenant_id, which, OrderTab.UNPAID, OrderTab.TO_SEND),
+        counts=await overviews.count_tabs(view.tenant_id, which, OrderTab.UNPAID),
+        to_pack=await count_packing_tabs(view.packing_queries, view.shop),
         may_export=view.caller.has_right(Right.EXPORT),
     )
 

@@ -20,7 +20,12 @@ from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMe
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
-from commerce_agent.infrastructure.persistence.work.kinds import PROOFS
+from commerce_agent.infrastructure.persistence.work.kinds import (
+    PAYMENT_QUESTIONS,
+    PROOFS,
+    REFUNDS,
+    TRANSFERS,
+)
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.cash_book import account_values, cash_book_values
@@ -28,6 +33,7 @@ from gateway.interface.console.forms import FieldError, FormModel, done, errors_
 from gateway.interface.console.orders.pages import owed_in_total, without_hidden_chat
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.shop_status import work_of
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.formatting.values import money
 from gateway.interface.i18n.translations import _
@@ -79,21 +85,12 @@ async def payments_page(
     overdue: bool = False,
 ) -> Response:
     tenant_id = view.tenant_id
-    to_check = (await view.open_work.count(tenant_id, PROOFS))[PROOFS]
-    tab = tab or ("check" if to_check and not cursor else "open")
+    linked = [kind for kind in work_of(view.caller) if kind in (TRANSFERS, PAYMENT_QUESTIONS)]
+    work = await view.open_work.count(tenant_id, PROOFS, REFUNDS, *linked)
     compared = partial(view.payment_queries.reconciliations, tenant_id)
     values: dict[str, Any]
     if tab == "reconciliation":
         values = {"days": await compared(limit=_PAGE_SIZE, cursor=cursor)}
-    elif tab == "check":
-        proofs = await view.payment_checks.queue(
-            tenant_id, limit=_PAGE_SIZE, cursor=cursor, include_tests=False
-        )
-        order_ids = [each.proof.order_id for each in proofs.data]
-        orders = await view.order_overviews.get_many(tenant_id, order_ids)
-        # The oldest come first, and the next ones appear as these are dealt with.
-        unmatched = await view.payment_checks.unmatched(tenant_id, limit=_PAGE_SIZE)
-        values = {"proofs": proofs, "orders": orders, "unmatched": () if cursor else unmatched.data}
     elif tab == "owed":
         view.caller.require_right(Right.MANAGE_ORDERS)
         owed = await view.receivables.list(
@@ -102,22 +99,16 @@ async def payments_page(
         values = {"owed": owed, "overdue_only": overdue}
     elif tab == "received":
         values = await cash_book_values(view, cursor)
+        values["has_compared"] = bool((await compared(limit=1)).data)
     elif tab == "accounts":
         values = await account_values(view)
     else:
-        unsettled = view.order_overviews.unsettled_payments
-        page = await unsettled(tenant_id, limit=_PAGE_SIZE, cursor=cursor)
-        tickets = await view.ticket_queries.list(
-            tenant_id,
-            TicketFilter(unsolved=True, opened_by=OPENED_BY, include_tests=False),
-            limit=_PAGE_SIZE,
-        )
-        values = await _with_orders(view, page) | {"tickets": tickets}
-        values["owed"] = await owed_in_total(view)
-        cod = OrderFilter(awaits_cash=True, payment_method=PaymentMethod.COD, include_tests=False)
-        values["has_cod"] = bool((await view.order_overviews.list(tenant_id, cod, limit=1)).data)
-    values["has_compared"] = bool((await compared(limit=1)).data)
-    values |= {"to_check": to_check, "url_with": partial(view.url_with, tab=tab)}
+        # Both lists are on one tab. The address says which of them the cursor belongs to.
+        values = await _proofs(view, cursor if tab == "check" else None)
+        values |= await _unsettled_money(view, None if tab == "check" else cursor)
+        values["linked_work"] = {kind: work[kind] for kind in linked if work[kind]}
+        tab = "open"
+    values |= {"open_count": sum(work.values()), "url_with": partial(view.url_with, tab=tab)}
     may_refund = view.caller.has_right(Right.REFUND)
     return await view.page(f"console/payments/{tab}.html", tab=tab, may_refund=may_refund, **values)
 
@@ -245,6 +236,38 @@ async def check(view: CurrentView, payment_id: PaymentId) -> Response:
 def _require_refund(view: View) -> None:
     view.require(Scope.ORDERS_WRITE)
     view.caller.require_right(Right.REFUND)
+
+
+async def _proofs(view: View, cursor: str | None) -> dict[str, Any]:
+    tenant_id = view.tenant_id
+    proofs = await view.payment_checks.queue(
+        tenant_id, limit=_PAGE_SIZE, cursor=cursor, include_tests=False
+    )
+    order_ids = [each.proof.order_id for each in proofs.data]
+    # The oldest come first, and the next ones appear as these are dealt with.
+    unmatched = await view.payment_checks.unmatched(tenant_id, limit=_PAGE_SIZE)
+    return {
+        "proofs": proofs,
+        "proof_orders": await view.order_overviews.get_many(tenant_id, order_ids),
+        "proofs_url": partial(view.url_with, tab="check"),
+        "unmatched": () if cursor else unmatched.data,
+    }
+
+
+async def _unsettled_money(view: View, cursor: str | None) -> dict[str, Any]:
+    tenant_id = view.tenant_id
+    unsettled = view.order_overviews.unsettled_payments
+    page = await unsettled(tenant_id, limit=_PAGE_SIZE, cursor=cursor)
+    tickets = await view.ticket_queries.list(
+        tenant_id,
+        TicketFilter(unsolved=True, opened_by=OPENED_BY, include_tests=False),
+        limit=_PAGE_SIZE,
+    )
+    values = await _with_orders(view, page) | {"tickets": tickets}
+    values["owed"] = await owed_in_total(view)
+    cod = OrderFilter(awaits_cash=True, payment_method=PaymentMethod.COD, include_tests=False)
+    values["has_cod"] = bool((await view.order_overviews.list(tenant_id, cod, limit=1)).data)
+    return values
 
 
 async def _with_orders(view: View, payments: Page[Payment]) -> dict[str, Any]:

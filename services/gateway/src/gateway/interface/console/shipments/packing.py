@@ -1,4 +1,4 @@
-"""The Packing page, its items by day, its pick list, and the steps for the ticked orders."""
+"""The orders to make or send, their items by day, the pick list, and the steps for several."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -8,15 +8,15 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.order_queries import OrderOverviews
+from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews, OrderTab
 from commerce_agent.application.queries.packing_queries import (
-    PACKING_GROUPS,
     PackingGroup,
     PackingQueries,
 )
 from commerce_agent.application.services.delivery import DeliveryService
 from commerce_agent.application.services.shipments.packing import PackingService, StepOutcome
 from commerce_agent.domain.entities.shipment import Shipment
+from commerce_agent.domain.services.orders.due_date import needs_label
 from commerce_agent.domain.services.shipments.packing import (
     is_packable,
     packing_days,
@@ -28,6 +28,7 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.shipments.tabs import count_packing_tabs, packing_tabs
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
 from shared.kernel.clock import utc_now
@@ -54,16 +55,27 @@ async def packing_page(
     due: date | None = None,
     cursor: str | None = None,
 ) -> Response:
-    which = replace(PACKING_GROUPS[group], due_day=due)
+    tabs = packing_tabs(view.shop)
+    group = group if group in tabs else PackingGroup.READY
+    which = replace(tabs[group], due_day=due)
     orders = await packing_queries.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor)
+    shipments = await latest_shipments(view, [each.order.id for each in orders.data])
+    parcel_ids = {
+        each.order.id
+        for each in orders.data
+        if needs_label(each.order, view.shop.serves_at_once) or each.order.id in shipments
+    }
+    listed = OrderFilter(include_tests=False, include_opening_balances=False)
     return await view.page(
         "console/shipments/packing.html",
         group=group,
         due=due,
         orders=orders,
         account=(await shipping.settings.get(view.tenant_id)).account,
-        counts=await packing_queries.count(view.tenant_id),
-        shipments=await latest_shipments(view, [each.order.id for each in orders.data]),
+        counts=await order_overviews.count_tabs(view.tenant_id, listed, OrderTab.UNPAID),
+        to_pack=await count_packing_tabs(packing_queries, view.shop),
+        shipments=shipments,
+        parcel_ids=parcel_ids,
         hold_of=packing_hold,
         uses_preparing=await order_overviews.uses_preparing(view.tenant_id),
     )
@@ -80,7 +92,6 @@ async def items_page(
         days=packing_days((each.order for each in waiting.data), now=utc_now(), zone=view.zone),
         rows={each.order.id: each for each in waiting.data},
         is_partial=waiting.next_cursor is not None,
-        counts=await packing.queries.count(view.tenant_id),
         hold_of=packing_hold,
     )
 

@@ -1,4 +1,4 @@
-// The ticked orders of the Packing page. They stay ticked across live refreshes and a visit to a
+// The ticked orders of a packing tab. They stay ticked across live refreshes and a visit to a
 // printout, and an order that arrives meanwhile is never ticked.
 
 import { t } from "../shell/i18n.js";
@@ -17,6 +17,7 @@ function show() {
   const all = document.getElementById("select-all");
   if (all) all.checked = ticked.size > 0 && !boxes(":not([data-held], :checked)").length;
   document.getElementById("packing-actions").hidden = !ticked.size;
+  document.getElementById("parcel-steps").hidden = !boxes("[data-parcel]:checked").length;
   document.getElementById("ticked").textContent = t("%(count)s selected", { count: ticked.size });
 }
 

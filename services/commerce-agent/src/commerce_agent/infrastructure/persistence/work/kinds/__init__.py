@@ -1,0 +1,74 @@
+"""The definition of open work. Home, badges, tabs, alerts and reports read only this.
+
+To add a kind, define a `WorkKind` in this package and name it in `KINDS`. Its query runs often, so
+an index must find its few rows among all of the shop's. One cause is one item: a chat is of the
+first kind that fits it, and a ticket that stands for an item of another kind is left out.
+"""
+
+from typing import Final
+
+from commerce_agent.infrastructure.persistence.work.kinds.chats import (
+    AGREED_ORDERS,
+    ANSWERS,
+    CHATS,
+    DEALS,
+    MODEL_FAILURES,
+    PROPOSALS,
+)
+from commerce_agent.infrastructure.persistence.work.kinds.money import (
+    CASH,
+    DEBTS,
+    LATE_PAYOUTS,
+    PAYMENT_QUESTIONS,
+    PROOFS,
+    REFUNDS,
+    TRANSFERS,
+    UNPAID_SALES,
+)
+from commerce_agent.infrastructure.persistence.work.kinds.orders import (
+    APPROVALS,
+    FAILED_BOOKINGS,
+    LATER_ORDERS,
+    PARCELS,
+    PICK_UPS,
+    REQUESTS,
+    RETURNS,
+    TO_PREPARE,
+)
+from commerce_agent.infrastructure.persistence.work.kinds.tickets import TICKETS
+
+__all__ = [
+    "AGREED_ORDERS",
+    "ANSWERS",
+    "APPROVALS",
+    "CASH",
+    "CHATS",
+    "DEALS",
+    "DEBTS",
+    "FAILED_BOOKINGS",
+    "KINDS",
+    "LATER_ORDERS",
+    "LATE_PAYOUTS",
+    "MODEL_FAILURES",
+    "PARCELS",
+    "PAYMENT_QUESTIONS",
+    "PICK_UPS",
+    "PROOFS",
+    "PROPOSALS",
+    "REFUNDS",
+    "REQUESTS",
+    "RETURNS",
+    "TICKETS",
+    "TO_PREPARE",
+    "TRANSFERS",
+    "UNPAID_SALES",
+]
+
+KINDS: Final = (
+    *(MODEL_FAILURES, CHATS, ANSWERS, DEALS, APPROVALS, AGREED_ORDERS),
+    *(PROOFS, TRANSFERS, PAYMENT_QUESTIONS, REQUESTS),
+    *(FAILED_BOOKINGS, TO_PREPARE, PARCELS, PICK_UPS),
+    *(RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS, TICKETS),
+    *(PROPOSALS, LATER_ORDERS, CASH, UNPAID_SALES),
+)
+"""In the order of Home."""

@@ -1,0 +1,297 @@
+"""The kinds of open work about money."""
+
+from datetime import timedelta
+from typing import Final
+
+from sqlalchemy import Text, all_, case, cast, exists, false, func, null, or_, select, union_all
+from sqlalchemy.dialects.postgresql import distinct_on
+
+from commerce_agent.domain.value_objects.alert import AlertKind
+from commerce_agent.domain.value_objects.tenants.role import Right
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.infrastructure.persistence.bank_lines.candidates import (
+    is_customers_sum,
+    is_suggested_order,
+)
+from commerce_agent.infrastructure.persistence.bank_lines.tables import IS_FRESH_CREDIT, bank_lines
+from commerce_agent.infrastructure.persistence.courier_payouts.parcels import (
+    IS_HELD,
+    IS_PAYOUT_LATE,
+    PAYOUT_DUE_AT,
+    of_courier,
+)
+from commerce_agent.infrastructure.persistence.money_accounts.tables import money_accounts
+from commerce_agent.infrastructure.persistence.orders.conditions import SENT
+from commerce_agent.infrastructure.persistence.orders.receivables import IS_OWED, is_overdue
+from commerce_agent.infrastructure.persistence.orders.tables import HAS_PAYMENT_QUESTION, orders
+from commerce_agent.infrastructure.persistence.payments.tables import (
+    UNSETTLED,
+    payments,
+    unmatched_proofs,
+)
+from commerce_agent.infrastructure.persistence.proposals.tables import IS_OPEN, proposals
+from commerce_agent.infrastructure.persistence.tickets.tables import tickets
+from commerce_agent.infrastructure.persistence.work.kinds.expressions import (
+    IS_UNSOLVED,
+    TICKET_OPENED_AT,
+    of_order,
+    sql,
+)
+from commerce_agent.infrastructure.persistence.work.model import (
+    TENANT,
+    Alerts,
+    Wording,
+    WorkKind,
+    first_reply,
+    items_of,
+)
+
+_PROOFS: Final = union_all(
+    items_of(
+        orders,
+        orders.c.proof_at.is_not(None),
+        opened_at=orders.c.proof_at,
+        is_test=orders.c.is_test,
+        alerts=Alerts.OVERDUE,
+    ),
+    items_of(
+        unmatched_proofs,
+        unmatched_proofs.c.dismissed_at.is_(None),
+        opened_at=unmatched_proofs.c.created_at,
+        is_test=unmatched_proofs.c.is_test,
+        alerts=Alerts.OVERDUE,
+    ),
+)
+
+PROOFS: Final = WorkKind(
+    name="proofs",
+    items=select(_PROOFS.subquery()),
+    english=Wording(
+        "Payments to check", "Customers have sent proof of a transfer or QRIS payment."
+    ),
+    indonesian=Wording(
+        "Pembayaran yang perlu dicek", "Pelanggan sudah mengirim bukti transfer atau QRIS."
+    ),
+    icon="image",
+    item_url="/console/payments?tab=check",
+    list_url="/console/payments?tab=check",
+    badge="orders",
+    working_time=first_reply(TicketPriority.HIGH),
+    alert=AlertKind.PAYMENT_PROOF,
+    right=Right.CHECK_PROOFS,
+)
+
+_IS_PROOF_OF_LINE: Final = orders.c.proof_at.is_not(None) & (
+    orders.c.due_now == bank_lines.c.whole_amount
+)
+_HAS_NEW_ORDER: Final = (
+    exists()
+    .where(
+        is_suggested_order(),
+        orders.c.due_now == bank_lines.c.whole_amount,
+        orders.c.confirmed_at.between(
+            bank_lines.c.private_at, bank_lines.c.paid_at + timedelta(days=1)
+        ),
+        orders.c.id != all_(bank_lines.c.rejected_ids),
+    )
+    .correlate(bank_lines)
+)
+"""Only the clearest reason for a private line's return is worth an alert."""
+
+TRANSFERS: Final = WorkKind(
+    name="transfers",
+    items=items_of(
+        bank_lines,
+        sql(IS_FRESH_CREDIT),
+        bank_lines.c.created_at > func.platform_now() - timedelta(days=30),
+        bank_lines.c.origin.is_(None),
+        ~bank_lines.c.is_held,
+        ~bank_lines.c.awaits_match,
+        bank_lines.c.private_at.is_(None) | _HAS_NEW_ORDER,
+        exists().where(is_suggested_order()).correlate(bank_lines) | is_customers_sum(TENANT),
+        ~exists().where(is_suggested_order(), _IS_PROOF_OF_LINE).correlate(bank_lines),
+        opened_at=bank_lines.c.created_at,
+        is_test=false(),
+        alerts=Alerts.OPENED_AND_OVERDUE,
+    ),
+    english=Wording("Transfers to confirm", "Money came in that may pay one of your orders."),
+    indonesian=Wording(
+        "Transfer perlu dikonfirmasi", "Ada uang masuk yang mungkin untuk salah satu pesanan."
+    ),
+    icon="payments",
+    item_url="/console/payments/bank?line={id}",
+    working_time=first_reply(TicketPriority.HIGH),
+    alert=AlertKind.PAYMENT_PROOF,
+    needs_bank=True,
+    keeps_customer_waiting=False,
+)
+
+_IS_PAYMENT_OTHER_WORK: Final = or_(
+    orders.c.proof_at.is_not(None),
+    exists().where(
+        unmatched_proofs.c.tenant_id == TENANT,
+        unmatched_proofs.c.customer_id == orders.c.customer_id,
+        unmatched_proofs.c.dismissed_at.is_(None),
+    ),
+    exists().where(
+        proposals.c.tenant_id == TENANT,
+        IS_OPEN,
+        proposals.c.content["order_id"].astext == cast(orders.c.id, Text),
+    ),
+    TRANSFERS.items.where(is_suggested_order()).correlate(orders).exists(),
+    IS_OWED & is_overdue(TENANT),
+)
+PAYMENT_QUESTIONS: Final = WorkKind(
+    name="payment_questions",
+    items=items_of(
+        orders,
+        sql(HAS_PAYMENT_QUESTION),
+        orders.c.expires_at.is_not(None) | orders.c.is_on_credit,
+        _IS_PAYMENT_OTHER_WORK.is_not(True),
+        opened_at=orders.c.payment_question_at,
+        is_test=orders.c.is_test,
+        alerts=Alerts.OPENED_AND_OVERDUE,
+    ),
+    english=Wording("Were these orders paid?", "Reminders wait for your answer, for up to a day."),
+    indonesian=Wording(
+        "Pesanan ini sudah dibayar?", "Pengingat menunggu jawaban Anda, paling lama sehari."
+    ),
+    icon="follow-ups",
+    item_url="/console/orders/payment-questions",
+    list_url="/console/orders/payment-questions",
+    alert=AlertKind.PAYMENT_PROOF,
+    right=Right.TAKE_CASH,
+    keeps_customer_waiting=False,
+)
+
+_REPORTED_AT: Final = (
+    select(func.max(TICKET_OPENED_AT))
+    .where(tickets.c.tenant_id == TENANT, tickets.c.payment_id == payments.c.id, IS_UNSOLVED)
+    .correlate(payments)
+    .scalar_subquery()
+)
+
+REFUNDS: Final = WorkKind(
+    name="refunds",
+    items=items_of(
+        payments,
+        sql(UNSETTLED),
+        opened_at=func.coalesce(_REPORTED_AT, payments.c.status_at),
+        is_test=of_order(payments, orders.c.is_test),
+        # Without a ticket, it is a refund that staff have started and the provider is making.
+        alerts=case((_REPORTED_AT.is_(None), Alerts.NONE.sql), else_=Alerts.OPENED_AND_OVERDUE.sql),
+        number=of_order(payments, orders.c.number),
+        customer_id=of_order(payments, orders.c.customer_id),
+    ),
+    english=Wording("Money to return", "Paid too much, too late or for a cancelled order."),
+    indonesian=Wording(
+        "Dana perlu dikembalikan", "Dibayar lebih, terlambat, atau pesanannya batal."
+    ),
+    icon="payments",
+    item_url="/console/payments?tab=open",
+    list_url="/console/payments?tab=open",
+    working_time=first_reply(TicketPriority.HIGH),
+    right=Right.REFUND,
+)
+
+DEBTS: Final = WorkKind(
+    name="debts",
+    items=items_of(
+        orders,
+        IS_OWED,
+        is_overdue(TENANT),
+        opened_at=orders.c.due_at,
+        due_at=orders.c.due_at,
+        is_test=orders.c.is_test,
+        alerts=Alerts.NONE,  # it is overdue from the start, which `rest_overdue` announces
+    ),
+    english=Wording("Overdue payments", "The rest of these orders is past its due date."),
+    indonesian=Wording(
+        "Tagihan lewat jatuh tempo", "Sisa pembayaran pesanan ini sudah lewat jatuh tempo."
+    ),
+    icon="hours",
+    item_url="/console/orders/{id}",
+    list_url="/console/payments?tab=owed&overdue=true",
+    right=Right.MANAGE_ORDERS,
+    keeps_customer_waiting=False,
+)
+
+_OLDEST_OF_EACH_COURIER: Final = (
+    select(orders.c.id)
+    .where(orders.c.tenant_id == TENANT, IS_HELD)
+    .ext(distinct_on(orders.c.courier_account_id))
+    .order_by(orders.c.courier_account_id, orders.c.collected_at, orders.c.id)
+    .correlate(None)
+)
+
+LATE_PAYOUTS: Final = WorkKind(
+    name="late_payouts",
+    items=items_of(
+        orders,
+        orders.c.id.in_(_OLDEST_OF_EACH_COURIER),
+        opened_at=PAYOUT_DUE_AT,
+        due_at=PAYOUT_DUE_AT,
+        is_test=orders.c.is_test,
+        alerts=Alerts.OVERDUE,
+        number=of_courier(money_accounts.c.name),
+        customer_id=null(),
+    ),
+    english=Wording("Late COD payouts", "Ask the courier, or record the payout if it has come."),
+    indonesian=Wording(
+        "Setoran COD terlambat", "Tanyakan ke kurir, atau catat setorannya jika sudah masuk."
+    ),
+    icon="shipping",
+    item_url="/console/payments?tab=owed",
+    list_url="/console/payments?tab=owed",
+    is_scheduled=True,
+    right=Right.MANAGE_ORDERS,
+    keeps_customer_waiting=False,
+)
+
+CASH: Final = WorkKind(
+    name="cash",
+    items=items_of(
+        orders,
+        orders.c.awaits_cash,
+        SENT,
+        ~IS_PAYOUT_LATE,
+        (IS_OWED & is_overdue(TENANT)).is_not(True),
+        opened_at=orders.c.confirmed_at,
+        is_test=orders.c.is_test,
+        alerts=Alerts.NONE,
+    ),
+    english=Wording("Cash still to collect", "Shipped or ready for pick-up, and not paid yet."),
+    indonesian=Wording(
+        "Uang tunai yang belum diterima", "Sudah dikirim atau siap diambil, tetapi belum dibayar."
+    ),
+    icon="payment-methods",
+    item_url="/console/orders/{id}",
+    list_url="/console/orders?tab=sent&cash=true",
+    is_upcoming=True,
+    right=Right.MANAGE_ORDERS,
+    keeps_customer_waiting=False,
+)
+
+UNPAID_SALES: Final = WorkKind(
+    name="unpaid_sales",
+    items=items_of(
+        orders,
+        sql("status = 'confirmed'"),
+        orders.c.is_recorded,
+        ~(orders.c.is_on_credit | orders.c.awaits_cash) | orders.c.awaits_deposit,
+        orders.c.proof_at.is_(None),
+        opened_at=orders.c.confirmed_at,
+        is_test=orders.c.is_test,
+        alerts=Alerts.NONE,
+    ),
+    english=Wording("Recorded sales not paid yet", "They keep their stock until you cancel them."),
+    indonesian=Wording(
+        "Penjualan tercatat yang belum dibayar", "Stoknya ditahan sampai Anda membatalkannya."
+    ),
+    icon="orders",
+    item_url="/console/orders/{id}",
+    list_url="/console/orders?tab=unpaid",
+    is_upcoming=True,
+    right=Right.MANAGE_ORDERS,
+    keeps_customer_waiting=False,
+)
