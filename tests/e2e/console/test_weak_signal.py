@@ -240,7 +240,8 @@ async def test_a_new_action_does_not_get_the_key_of_a_lost_one(stack, browser):
 
 
 async def test_a_refused_reply_stays_in_sight_until_sign_out(stack, browser):
-    _, email, _ = await a_waiting_chat(stack, "tolak")
+    shop, email, _ = await a_waiting_chat(stack, "tolak")
+    await stack.hire(shop.id, name="Eka")
     async with looking(browser, f"{stack.base_url}/console") as (page, _):
         await sign_in(page, email)
         await page.locator(".person").click()

@@ -87,7 +87,14 @@ async def test_messages_get_most_of_what_the_keyboard_leaves(page, gateway_db, s
     chat = await a_chat(gateway_db, shop, sent_at=then, received_at=then)
     await http.post("/console/inbox/ai/pause", headers=owner)
     await page.goto(f"/console/inbox/{chat.id}")
-    for notice in ("#handover", "#ai-paused", "[data-disconnected]", ".service-window .notice"):
+    await expect(page.locator(".banner:visible")).to_have_count(1)
+    await page.locator("#chat-notices summary").click()
+    for notice in (
+        "#handover",
+        "#attention-not_delivered",
+        "[data-disconnected]",
+        ".service-window .notice",
+    ):
         await expect(page.locator(notice)).to_be_visible()
     await page.get_by_label("Tulis pesan").fill("Sebentar ya kak")
 
@@ -113,9 +120,10 @@ async def test_messages_get_most_of_what_the_keyboard_leaves(page, gateway_db, s
 
 async def test_the_menus_work_and_a_reply_ends_the_hand_over_banner(page, gateway_db, shop):
     chat = await a_chat(gateway_db, shop)
-    await page.goto("/console/inbox?view=all")
+    await page.goto("/console/inbox?view=all&with=notes")
     await page.locator(".person").click()
     await page.wait_for_url(f"**/inbox/{chat.id}*")
+    await page.locator("#chat-notices summary").click()
     field = page.get_by_label("Tulis pesan")
     await press(page, "Lampiran dan lainnya")
     assert await page_problems(page) == []

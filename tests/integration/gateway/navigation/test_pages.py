@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from gateway.interface.console import navigation
+from gateway.interface.console import navigation, shop_status
 from gateway.interface.console.navigation import MENU, SETTINGS_PAGES
 from tests.support.gateway.app import a_key
 from tests.support.gateway.console import INDONESIAN, console_member, text_of
@@ -23,7 +23,10 @@ def entries(html):
 
 @pytest.mark.quick
 @pytest.mark.parametrize("page", SETTINGS_PAGES, ids=lambda page: page.name)
-async def test_every_tab_has_its_pages_title_and_tabs_and_leads_back(http, owner, page):
+async def test_every_tab_has_its_pages_title_and_tabs_and_leads_back(
+    http, owner, page, monkeypatch
+):
+    monkeypatch.setattr(shop_status, "hidden_features", lambda *_: frozenset())
     urls = [tab.url for tab in page.tabs if "#" not in tab.url]
     for url in set(urls) - {"/docs"}:
         html = await text_of(http, url, owner)
@@ -34,6 +37,7 @@ async def test_every_tab_has_its_pages_title_and_tabs_and_leads_back(http, owner
 
 async def test_a_page_opens_at_the_members_first_tab(http, gateway_db, shop, owner, agent):
     _, admin = await console_member(gateway_db, shop, "admin")
+    await a_key(gateway_db, shop)
     owners, admins, agents = [
         [
             url
@@ -54,7 +58,6 @@ async def test_a_page_opens_at_the_members_first_tab(http, gateway_db, shop, own
 async def test_the_menu_leaves_out_what_is_for_programmers(http, owner):
     html = await text_of(http, "/console/products", owner)
     assert "/console/jobs" not in html
-    assert "/console/price-lists" in entries(html)
 
 
 async def test_a_feature_joins_the_menu_once_it_is_used(http, gateway_db, shop, owner):
@@ -65,15 +68,17 @@ async def test_a_feature_joins_the_menu_once_it_is_used(http, gateway_db, shop, 
     optional = {"tickets", "returns", "vouchers", "broadcasts"}
     assert {page.name for page in MENU} - await menu() == optional | {"proposals"}
     assert "tickets" in await menu("/console/tickets")
-    settings = entries(await text_of(http, "/console/settings", owner))
-    assert {f"/console/{name}" for name in optional} <= set(settings)
+    unused = entries(await text_of(http, "/console/search?unused=true", owner))
+    assert {f"/console/{name}" for name in optional} <= set(unused)
     assert "/console/tickets" in entries(await text_of(http, "/console/search?q=tiket", owner))
 
     key = await a_key(gateway_db, shop)
     await http.post("/v1/crm/tickets", json={"subject": "Paket rusak"}, headers=key)
 
     assert await menu() & optional == {"tickets"}
-    assert "/console/tickets" not in entries(await text_of(http, "/console/settings", owner))
+    assert "/console/tickets" not in entries(
+        await text_of(http, "/console/search?unused=true", owner)
+    )
 
 
 def test_no_setting_has_the_name_of_a_section():

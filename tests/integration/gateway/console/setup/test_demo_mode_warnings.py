@@ -16,7 +16,7 @@ async def connect_number(gateway_db, shop):
     await gateway_db.execute("UPDATE channels SET state = 'working' WHERE id = $1", number)
 
 
-async def banners(http, headers, page="home"):
+async def banners(http, headers, page="health"):
     response = await http.get(f"/console/{page}", headers=headers)
     assert response.status_code == 200
     return re.findall(r'id="(demo-model|needs-real-model|play-money)"', response.text)
@@ -30,8 +30,8 @@ async def test_the_banners_show_only_while_a_number_is_connected(
 
     await connect_number(gateway_db, shop)
 
-    assert await banners(http, owner) == ["demo-model", "play-money"]
-    assert await banners(http, agent, "inbox") == ["demo-model", "play-money"]
+    assert await banners(http, owner) == ["play-money", "demo-model"]
+    assert await banners(http, agent, "inbox") == ["play-money"]
     await gateway_db.execute(
         "UPDATE tenants SET llm_config_name = 'default-fast' WHERE id = $1", shop.id
     )
@@ -54,11 +54,11 @@ async def test_a_live_shop_of_an_earlier_release_is_told_of_free_delivery_that_n
         "UPDATE tenants SET selling = $2 WHERE id = $1",
         *(shop.id, json.dumps(selling | {"shipping": shipping})),
     )
-    assert "free-delivery" not in (await http.get("/console/orders", headers=agent)).text
+    assert "free-delivery" not in (await http.get("/console/health", headers=agent)).text
 
     await connect_number(gateway_db, shop)
 
-    assert ("free-delivery" in (await http.get("/console/orders", headers=agent)).text) is is_told
+    assert ("free-delivery" in (await http.get("/console/health", headers=agent)).text) is is_told
 
 
 @pytest.mark.parametrize(

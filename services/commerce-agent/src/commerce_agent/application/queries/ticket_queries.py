@@ -30,6 +30,8 @@ class TicketFilter:
     """Matches the subject or the ticket number."""
     opened_by: str | None = None
     include_tests: bool = True
+    include_duplicates: bool = True
+    """False leaves out the unsolved tickets that stand for open work of another kind."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,6 +7,7 @@ from typing import Final, Protocol
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.entities.tenant import Tenant
+from gateway.domain.value_objects.features import ShopFacts
 from shared.kernel.ids import TenantId
 
 FIRST_SALE_STEPS: Final = ("model", "catalogue", "payment", "shipping", "alerts", "whatsapp")
@@ -112,6 +113,8 @@ class DemoParts:
 
 class SetupQueries(Protocol):
     async def demo_parts(self, tenant_id: TenantId) -> DemoParts: ...
+
+    async def shop_facts(self, tenant_id: TenantId) -> ShopFacts: ...
 
     async def unused_features(self, tenant_id: TenantId) -> frozenset[str]:
         """Name the optional features that the shop has not started, as the menu names them."""

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import timedelta
 from typing import Any
 
-from sqlalchemy import exists, func, select, text, true
+from sqlalchemy import exists, func, select, text
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.domain.entities.channels.channel import PLAYGROUND_SESSION, Channel
@@ -12,24 +12,19 @@ from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.delivery.routes import chosen_charge
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
-from commerce_agent.domain.value_objects.tenants.role import PRESETS_WITHOUT_CHATS
-from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcasts
 from commerce_agent.infrastructure.persistence.delivery import to_delivery_rules
-from commerce_agent.infrastructure.persistence.proposals.tables import proposals
-from commerce_agent.infrastructure.persistence.returns.tables import returns
-from commerce_agent.infrastructure.persistence.tenants.members import memberships
 from commerce_agent.infrastructure.persistence.tenants.repository import insert_tenant, to_selling
-from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.persistence.vouchers import vouchers
 from gateway.application.ports.setup import DemoParts, SetupProgress
+from gateway.domain.value_objects.features import ShopFacts, hidden_features
+from gateway.infrastructure.persistence.shop_facts import load_shop_facts
 from gateway.infrastructure.persistence.tables import saved_recovery_keys
 from shared.health.alert_routes import HAS_ALERT_ROUTE_SQL
 from shared.kernel.demo import SELF_TEST_SHOP
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.metadata import sql_list
-from shared.persistence.tables import channels, off_server_backup
+from shared.persistence.tables import off_server_backup
 from shared.persistence.unit_of_work import Transaction
 
 _REPLACE = text(
@@ -155,24 +150,12 @@ class SqlSetup:
             row = (await tx.connection.execute(_DEMO_PARTS, {"tenant": tenant_id})).mappings().one()
         return DemoParts(**_flags(row), free_delivery=not _has_chosen_shipping(row))
 
-    async def unused_features(self, tenant_id: TenantId) -> frozenset[str]:
-        rows = {
-            table.name: select(table.c.id).where(table.c.tenant_id == tenant_id)
-            for table in (returns, vouchers, broadcasts, tickets, memberships)
-        }
-        # Returns and payments list the tickets that they open on their own pages.
-        rows["tickets"] = rows["tickets"].where(tickets.c.opened_by.not_in(("returns", "payments")))
-        has_chats = func.coalesce(memberships.c.preset, "").not_in(PRESETS_WITHOUT_CHATS)
-        rows["team"] = rows.pop("memberships").where(memberships.c.active, has_chats).offset(1)
-        has_mode = exists().where(
-            channels.c.tenant_id == tenant_id, channels.c.ai_mode.is_not(None)
-        )
-        has_proposal = exists().where(proposals.c.tenant_id == tenant_id)
-        rows["proposals"] = select(true()).where(has_mode | has_proposal)
-        query = select(*(exists(each).label(name) for name, each in rows.items()))
+    async def shop_facts(self, tenant_id: TenantId) -> ShopFacts:
         async with Transaction(self._database, tenant_id) as tx:
-            used = (await tx.connection.execute(query)).mappings().one()
-        return frozenset(name for name in rows if not used[name])
+            return await load_shop_facts(tx.connection, tenant_id)
+
+    async def unused_features(self, tenant_id: TenantId) -> frozenset[str]:
+        return hidden_features(await self.shop_facts(tenant_id))
 
     async def progress(self, tenant_id: TenantId) -> SetupProgress:
         values = {"tenant": tenant_id, "sends_email": self._sends_email}

@@ -6,6 +6,7 @@ from typing import Final
 from urllib.parse import urljoin
 
 from gateway.domain.entities.api_key import Caller, Scope
+from gateway.domain.value_objects.features import Feature
 from gateway.interface.i18n.translations import N_
 
 
@@ -20,10 +21,16 @@ class Link:
     label: str
     scope: Scope
     description: str = ""
+    feature: Feature | None = None
+    """The tab is left to the search while this feature is hidden."""
 
     @property
     def url(self) -> str:
         return urljoin("/console/", self.name)
+
+    def holds(self, path: str) -> bool:
+        """Check whether an address is this tab or lies below it."""
+        return f"{path}/".startswith(f"{self.url}/")
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,19 +47,22 @@ class Page:
 
     def holds(self, path: str) -> bool:
         """Check whether an address is one of the tabs or lies below one."""
-        return any(f"{path}/".startswith(f"{tab.url}/") for tab in self.tabs)
-
-    def is_in_menu(self, unused: Set[str], path: str) -> bool:
-        """Leave an unused feature to the settings and the search, except while it is open."""
-        return self.name not in unused or self.holds(path)
+        return any(tab.holds(path) for tab in self.tabs)
 
 
 def _page(name: str, label: str, *tabs: Link) -> Page:
     return Page(name, label, tabs)
 
 
-def _section(name: str, label: str, scope: Scope, *below: Link, about: str = "") -> Page:
-    return _page(name, label, Link(name, label, scope, about), *below)
+def _section(
+    name: str,
+    label: str,
+    scope: Scope,
+    *below: Link,
+    about: str = "",
+    feature: Feature | None = None,
+) -> Page:
+    return _page(name, label, Link(name, label, scope, about, feature), *below)
 
 
 _AI: Final = _page(
@@ -61,7 +71,7 @@ _AI: Final = _page(
     Link("ai", N_("Settings"), Scope.TENANT_WRITE, N_("The bot's model, key, tone and budget")),
     Link("knowledge", N_("Knowledge"), Scope.KNOWLEDGE_READ, N_("FAQ and documents for the AI")),
     Link("knowledge/questions", N_("Not yet answered"), Scope.KNOWLEDGE_WRITE),
-    Link("ai/tests", N_("Tests"), Scope.TENANT_WRITE),
+    Link("ai/tests", N_("Tests"), Scope.TENANT_WRITE, feature=Feature.AI_TESTS),
 )
 
 SETTINGS_PAGES: Final = (
@@ -107,6 +117,7 @@ SETTINGS_PAGES: Final = (
             N_("Return policy"),
             Scope.TENANT_WRITE,
             N_("Your terms for returns and exchanges"),
+            feature=Feature.RETURN_POLICY,
         ),
     ),
     _page(
@@ -129,6 +140,7 @@ SETTINGS_PAGES: Final = (
             N_("Automatic transfer check"),
             Scope.PAYMENT_ACCOUNTS_WRITE,
             N_("Connect Moota, so that transfers confirm themselves"),
+            feature=Feature.BANK_FEED,
         ),
         Link("settings/tax", N_("Tax"), Scope.TENANT_WRITE, N_("PB1, PPN and service charge")),
     ),
@@ -146,12 +158,14 @@ SETTINGS_PAGES: Final = (
             N_("Templates"),
             Scope.CHANNELS_WRITE,
             N_("Approved messages for after 24 hours"),
+            feature=Feature.META,
         ),
         Link(
             "settings/rates",
             N_("Rates"),
             Scope.TENANT_WRITE,
             N_("Message costs and the exchange rate"),
+            feature=Feature.META,
         ),
     ),
     _page(
@@ -179,7 +193,13 @@ SETTINGS_PAGES: Final = (
             Scope.DESK_WRITE,
             N_("Answers that you type often"),
         ),
-        Link("settings/labels", N_("Labels"), Scope.DESK_WRITE, N_("Sort chats by topic")),
+        Link(
+            "settings/labels",
+            N_("Labels"),
+            Scope.DESK_WRITE,
+            N_("Sort chats by topic"),
+            feature=Feature.LABELS,
+        ),
     ),
     _page(
         "team",
@@ -191,7 +211,11 @@ SETTINGS_PAGES: Final = (
             N_("Invite staff, cashiers and admins, and set their roles and rights"),
         ),
         Link(
-            "settings/audit-log", N_("Audit log"), Scope.ALL, N_("Who signed in and changed what")
+            "settings/audit-log",
+            N_("Audit log"),
+            Scope.ALL,
+            N_("Who signed in and changed what"),
+            feature=Feature.AUDIT_LOG,
         ),
     ),
     _page(
@@ -214,36 +238,64 @@ SETTINGS_PAGES: Final = (
         "webhooks",
         N_("For programmers"),
         Link(
-            "settings/api-keys", N_("API keys"), Scope.ALL, N_("Let other programs use your shop")
+            "settings/api-keys",
+            N_("API keys"),
+            Scope.ALL,
+            N_("Let other programs use your shop"),
+            feature=Feature.PROGRAMS,
         ),
         Link(
             "settings/webhooks",
             N_("Webhooks"),
             Scope.WEBHOOKS_WRITE,
             N_("Send events to other programs"),
+            feature=Feature.PROGRAMS,
         ),
         Link(
             "settings/tools",
             N_("AI tools"),
             Scope.WEBHOOKS_WRITE,
             N_("Let the AI ask your own programs"),
+            feature=Feature.PROGRAMS,
         ),
-        Link("jobs", N_("Jobs"), Scope.JOBS_READ),
-        Link("jobs/failed", N_("Failed work"), Scope.WORK_READ),
-        Link("jobs/models", N_("Model status"), Scope.MODELS_READ),
-        Link("/docs", N_("API documentation"), Scope.WEBHOOKS_WRITE),
+        Link("jobs", N_("Jobs"), Scope.JOBS_READ, feature=Feature.PROGRAMS),
+        Link("jobs/failed", N_("Failed work"), Scope.WORK_READ, feature=Feature.PROGRAMS),
+        Link("jobs/models", N_("Model status"), Scope.MODELS_READ, feature=Feature.PROGRAMS),
+        Link("/docs", N_("API documentation"), Scope.WEBHOOKS_WRITE, feature=Feature.PROGRAMS),
     ),
 )
 """The last page is set apart from the others, because an owner does not need it."""
 
 MENU: Final = (
     _section("home", N_("Home"), Scope.TENANT_READ),
-    _section("inbox", N_("Inbox"), Scope.CONVERSATIONS_READ),
+    _section(
+        "inbox",
+        N_("Inbox"),
+        Scope.CONVERSATIONS_READ,
+        Link(
+            "inbox?with=notes",
+            N_("Note for colleagues"),
+            Scope.CONVERSATIONS_WRITE,
+            feature=Feature.NOTES,
+        ),
+        Link(
+            "inbox?with=team",
+            N_("Assigning chats"),
+            Scope.CONVERSATIONS_WRITE,
+            feature=Feature.TEAM,
+        ),
+    ),
     _section(
         "orders",
         N_("Orders"),
         Scope.ORDERS_READ,
         Link("packing", N_("Packing"), Scope.ORDERS_READ, N_("Labels and tracking numbers")),
+        Link(
+            "orders/new?with=dropship",
+            N_("Sender (dropshipper)"),
+            Scope.ORDERS_WRITE,
+            feature=Feature.DROPSHIP,
+        ),
     ),
     _section(
         "products",
@@ -254,6 +306,7 @@ MENU: Final = (
             N_("Reseller prices"),
             Scope.ORDERS_WRITE,
             N_("Lower prices for chosen customers"),
+            feature=Feature.PRICE_LISTS,
         ),
         about=N_("Prices, stock and variants"),
     ),
@@ -262,6 +315,7 @@ MENU: Final = (
         N_("To record"),
         Scope.CONVERSATIONS_WRITE,
         about=N_("Orders and payments that the AI proposes from your chats"),
+        feature=Feature.PROPOSALS,
     ),
     _section(
         "payments",
@@ -270,11 +324,23 @@ MENU: Final = (
         Link("payments?tab=accounts", N_("Account balances"), Scope.BANK_READ),
         Link("payments/bank", N_("Bank lines"), Scope.BANK_READ),
     ),
-    _section("returns", N_("Returns"), Scope.ORDERS_READ),
+    _section("returns", N_("Returns"), Scope.ORDERS_READ, feature=Feature.RETURNS),
     _section("customers", N_("Customers"), Scope.CUSTOMERS_READ),
-    _section("vouchers", N_("Vouchers"), Scope.ORDERS_WRITE, about=N_("Discount codes")),
-    _section("broadcasts", N_("Broadcasts"), Scope.BROADCASTS_READ, about=N_("Send promotions")),
-    _section("tickets", N_("Tickets"), Scope.TICKETS_READ),
+    _section(
+        "vouchers",
+        N_("Vouchers"),
+        Scope.ORDERS_WRITE,
+        about=N_("Discount codes"),
+        feature=Feature.VOUCHERS,
+    ),
+    _section(
+        "broadcasts",
+        N_("Broadcasts"),
+        Scope.BROADCASTS_READ,
+        about=N_("Send promotions"),
+        feature=Feature.BROADCASTS,
+    ),
+    _section("tickets", N_("Tickets"), Scope.TICKETS_READ, feature=Feature.TICKETS),
     _section("reports", N_("Reports"), Scope.REPORTS_READ),
     _AI,
     _section(
@@ -301,7 +367,19 @@ def visible_pages(pages: tuple[Page, ...], caller: Caller) -> list[Page]:
     return [replace(page, tabs=tabs) for page, tabs in allowed if tabs]
 
 
-def tabbed_page(path: str, caller: Caller) -> Page | None:
+def shown_pages(
+    pages: tuple[Page, ...], caller: Caller, hidden: Set[str], path: str = ""
+) -> list[Page]:
+    """Return the member's pages without hidden features, except the one open at ``path``."""
+    shown = []
+    for page in visible_pages(pages, caller):
+        left_out = hidden - {tab.feature for tab in page.tabs if tab.holds(path)}
+        if tabs := tuple(tab for tab in page.tabs if tab.feature not in left_out):
+            shown.append(replace(page, tabs=tabs))
+    return shown
+
+
+def tabbed_page(path: str, caller: Caller, hidden: Set[str] = frozenset()) -> Page | None:
     """Return the page whose title and tabs stand above this address, if there is one."""
-    pages = visible_pages((*SETTINGS_PAGES, _AI), caller)
+    pages = shown_pages((*SETTINGS_PAGES, _AI), caller, hidden, path)
     return next((page for page in pages if any(tab.url == path for tab in page.tabs)), None)

@@ -29,14 +29,20 @@ async def search_page(
     product_queries: Service[ProductQueries],
     order_overviews: Service[OrderOverviews],
     q: str = "",
+    unused: bool = False,
 ) -> Response:
     text = " ".join(q.split())[: limits.SEARCH]
     tenant_id = view.tenant_id
     may = view.caller.may
-    found: dict[str, Any] = dict.fromkeys(("pages", "guides", "orders", "customers", "products"))
+    found: dict[str, Any] = dict.fromkeys(
+        ("pages", "unused", "guides", "orders", "customers", "products")
+    )
     if text:
         found["pages"] = _pages(text, view.caller)[:_HITS]
         found["guides"] = [each for each in guide_pages().values() if _has_words(text, each.title)]
+    elif unused:
+        hidden = await view.hidden()
+        found["unused"] = [hit for hit in _pages("", view.caller) if hit[1].feature in hidden]
     # The order list reads a lone "#" as no search, and would return every order.
     if text.removeprefix("#") and may(Scope.ORDERS_READ):
         which = OrderFilter(search=text)

@@ -6,7 +6,7 @@ from fastapi import Form, Response
 
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.interface.console.forms import FormModel, done
-from gateway.interface.console.navigation import SETTINGS_PAGES, visible_pages
+from gateway.interface.console.navigation import SETTINGS_PAGES, shown_pages
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n import negotiation
@@ -28,13 +28,16 @@ async def status_fragment(view: CurrentView) -> Response:
 
 @router.get("/health")
 async def health_page(view: CurrentView) -> Response:
-    return view.fragment("console/shell/health.html", status=await view.status(), version=VERSION)
+    return await view.page("console/shell/health.html", status=await view.status(), version=VERSION)
 
 
 @router.get("/settings")
 async def settings_page(view: CurrentView) -> Response:
-    pages = visible_pages(SETTINGS_PAGES, view.caller)
-    return await view.page("console/shell/settings.html", pages=pages, version=VERSION)
+    status = await view.status()
+    pages = shown_pages(SETTINGS_PAGES, view.caller, status.unused_features)
+    return await view.page(
+        "console/shell/settings.html", status=status, pages=pages, version=VERSION
+    )
 
 
 @router.get("/account")

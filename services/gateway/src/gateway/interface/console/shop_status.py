@@ -12,9 +12,10 @@ from commerce_agent.infrastructure.persistence.work.kinds import KINDS
 from commerce_agent.infrastructure.persistence.work.model import WorkKind
 from gateway.application.ports.setup import DemoParts
 from gateway.domain.entities.api_key import Caller, Scope
+from gateway.domain.value_objects.features import hidden_features
 from gateway.wiring.container import Container
 from shared.health.checks import is_disconnected, is_linked
-from shared.health.problems import Problem
+from shared.health.problems import Problem, Severity
 from shared.health.standby import standby_problems
 from shared.kernel.ids import TenantId
 from shared.standby.gate import current_state
@@ -31,6 +32,23 @@ class ShopStatus:
     """The health problems that the member may see, worst first."""
     has_banner: bool = True
     unused_features: frozenset[str] = frozenset()
+    """The features that the console hides."""
+
+    def notices(self, *, is_ai_paused: bool) -> list[str]:
+        """Name the shop's notices, most urgent first. Only the first is shown as a banner."""
+        parts = self.demo_parts
+        worst = self.problems[0].kind.severity if self.problems else None
+        by_urgency = (
+            ("health", worst is Severity.OUTAGE),
+            ("ai-paused", is_ai_paused),
+            ("play-money", parts.play_money),
+            ("demo-model", parts.demo_model and not is_ai_paused),
+            ("health", worst is Severity.WARNING),
+            ("free-delivery", parts.free_delivery),
+            ("needs-real-model", parts.needs_real_model and not is_ai_paused),
+            ("health", worst is Severity.ADVICE),
+        )
+        return [name for name, applies in by_urgency if applies]
 
 
 def work_of(caller: Caller) -> list[WorkKind]:
@@ -59,10 +77,12 @@ async def load_status(container: Container, caller: Caller, tenant_id: TenantId)
     demo_parts = await container.setup.queries.demo_parts(tenant_id) if is_live else DemoParts()
     if demo_parts.demo_model and any(each.ai_mode for each in channels.data):
         demo_parts = _with_modes(demo_parts, await container.channels.list(tenant_id))
+    facts = await container.setup.queries.shop_facts(tenant_id)
+    with_work = {section for section, count in counts.items() if count}
     return ShopStatus(
         demo_parts=demo_parts,
         counts=dict(counts),
-        unused_features=await container.setup.queries.unused_features(tenant_id),
+        unused_features=hidden_features(facts, with_work),
         problems=[each for each in problems if each.is_shown(may_change_shop=may_change_shop)],
         disconnected=[channel for channel in channels.data if is_disconnected(channel)],
     )

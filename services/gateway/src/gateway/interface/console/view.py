@@ -1,5 +1,6 @@
 """Render a console page inside the shell, or only one of its regions."""
 
+from collections.abc import Set
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Annotated, Any, Final
 from urllib.parse import urlencode
@@ -13,8 +14,9 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.progress import OrderFacts, Progress, progress_of
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Right, Scope
+from gateway.domain.value_objects.features import Feature
 from gateway.interface.console.guide_contents import guide_url
-from gateway.interface.console.navigation import MENU, tabbed_page, visible_pages
+from gateway.interface.console.navigation import MENU, shown_pages, tabbed_page
 from gateway.interface.console.shop_status import ShopStatus, load_status
 from gateway.interface.http.console_session import ConsoleSession, CurrentSession
 from gateway.interface.pages import page, region_of
@@ -93,9 +95,11 @@ class View(Services):
 
     async def page(self, template: str, /, **values: Any) -> Response:
         """Render a template that extends ``console/layout.html``."""
+        if "status" not in values:
+            values["status"] = None if self.region else await self.status()
         if self.region:
-            return region_of(template, self.region, status=None, **(self._context() | values))
-        return self.fragment(template, status=await self.status(), **values)
+            return region_of(template, self.region, **self._with_context(values))
+        return self.fragment(template, **values)
 
     def progress(self, order: Order, facts: OrderFacts | None = None) -> Progress:
         """Return the order's stage and the member's actions. Without facts, the order decides."""
@@ -112,9 +116,13 @@ class View(Services):
             problems = [e for e in problems if e.kind is not ProblemKind.RESTORE_UNREVIEWED]
         return replace(status, problems=problems, has_banner=path != "/console/health")
 
+    async def hidden(self) -> frozenset[str]:
+        """Load the hidden features, for a region or a fragment: only a whole page has a status."""
+        return await self.setup.queries.unused_features(self.tenant_id)
+
     def fragment(self, template: str, /, **values: Any) -> Response:
         """Render a template that has no layout, such as a dialog's content."""
-        return page(template, **(self._context() | values))
+        return page(template, **self._with_context(values))
 
     def secret(self, template: str, /, **values: Any) -> Response:
         """Render a fragment that shows a secret once. It is not stored for a retry."""
@@ -130,7 +138,14 @@ class View(Services):
         )
         return self.request.url.path + (f"?{query}" if query else "")
 
-    def _context(self) -> dict[str, Any]:
+    def _with_context(self, values: dict[str, Any]) -> dict[str, Any]:
+        is_page = isinstance(values.get("status"), ShopStatus)
+        hidden = values["status"].unused_features if is_page else values.get("hidden", frozenset())
+        # The search leads to a hidden part of a page with ``?with=<feature>``.
+        return self._context(hidden - {self.request.query_params.get("with")}) | values
+
+    def _context(self, hidden: Set[str]) -> dict[str, Any]:
+        path = self.request.url.path
         # A page that was opened as a step of the checklist stands without its tabs.
         from_setup = self.request.query_params.get("from") == "setup"
         return {
@@ -147,10 +162,11 @@ class View(Services):
             "zone": self.zone,
             "now": utc_now(),
             "url_with": self.url_with,
-            "guide_url": guide_url(self.request.url.path),
-            "sections": visible_pages(MENU, self.caller),
+            "guide_url": guide_url(path),
+            "shows": lambda feature: Feature(feature) not in hidden,
+            "sections": shown_pages(MENU, self.caller, hidden, path),
             "from_setup": from_setup,
-            "tabbed": None if from_setup else tabbed_page(self.request.url.path, self.caller),
+            "tabbed": None if from_setup else tabbed_page(path, self.caller, hidden),
         }
 
 

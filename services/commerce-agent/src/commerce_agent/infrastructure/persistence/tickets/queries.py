@@ -24,6 +24,7 @@ from commerce_agent.infrastructure.persistence.tickets.tables import (
     ticket_templates,
     tickets,
 )
+from commerce_agent.infrastructure.persistence.work.kinds import TICKETS
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
@@ -57,6 +58,10 @@ class SqlTicketQueries(SqlQueries):
         wanted = _conditions(which)
         if not which.include_tests:
             wanted.append(_IS_REAL)
+        if not which.include_duplicates:
+            work = TICKETS.items.with_only_columns(tickets.c.id).correlate(None)
+            is_work = tickets.c.id.in_(work.params(tenant=tenant_id))
+            wanted.append(is_work | tickets.c.status.not_in(UNSOLVED))
         query = self._tickets(tenant_id, *wanted)
         page = await self._select_page(tenant_id, query, limit, cursor, id=tickets.c.id.desc())
         return page.map(to_ticket)

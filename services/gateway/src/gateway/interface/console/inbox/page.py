@@ -24,6 +24,7 @@ from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQ
 from gateway.application.services.auth.staff import StaffService
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
+from gateway.domain.value_objects.features import Feature
 from gateway.interface.console.inbox.filters import PAGE_SIZE, CurrentFilter
 from gateway.interface.console.inbox.timeline import load_timeline
 from gateway.interface.console.orders.photos import line_photos
@@ -74,23 +75,25 @@ class InboxPage:
     async def page(self, conversation_id: ConversationId | None = None) -> Response:
         """Render the whole inbox, optionally with one chat open, or only the list's tabs."""
         if self.view.region:
-            return self._fragment("_tabs", await self._tabs())
-        chat = await self._chat(conversation_id) if conversation_id else {"conversation": None}
-        values = await self._tabs() | await self._rows() | chat
+            return await self._with_features("_tabs", await self._tabs())
+        status = await self.view.status()
+        values = await self._tabs() | await self._rows() | {"status": status, "conversation": None}
+        if conversation_id:
+            values |= await self._chat(conversation_id, status.unused_features)
         labels = [label for label, _ in await self._helpdesk.labels(self.tenant_id)]
         return await self.view.page("console/inbox/page.html", filter_labels=labels, **values)
 
     async def rows(self, cursor: str | None) -> Response:
         """Render one page of the list."""
-        return self._fragment("_rows", await self._rows(cursor))
+        return await self._with_features("_rows", await self._rows(cursor))
 
     async def chat(self, conversation_id: ConversationId) -> Response:
         """Render the open chat with its side panel."""
-        return self._fragment("_chat", await self._chat(conversation_id))
+        return self._fragment("_chat", await self._chat(conversation_id, await self.view.hidden()))
 
     async def header(self, conversation_id: ConversationId) -> Response:
         """Render the chat's title, state and actions."""
-        return self._fragment("_header", await self._header(conversation_id))
+        return await self._with_features("_header", await self._header(conversation_id))
 
     async def thread(
         self,
@@ -112,7 +115,9 @@ class InboxPage:
     async def about(self, conversation_id: ConversationId) -> Response:
         """Render the side panel, or the one section of it that is asked for."""
         conversation = await self.conversation(conversation_id)
-        values = {"conversation": conversation} | await self._panel(conversation)
+        has_tickets = self.view.region in (None, "panel-tickets")
+        hidden = await self.view.hidden() if has_tickets else frozenset()
+        values = {"conversation": conversation} | await self._panel(conversation, hidden)
         return self._fragment("_panel", values | {"only": self.view.region})
 
     async def conversation(self, conversation_id: ConversationId) -> ConversationRow:
@@ -126,6 +131,10 @@ class InboxPage:
 
     def _fragment(self, name: str, values: TemplateContext) -> Response:
         return self.view.fragment(f"console/inbox/{name}.html", **values)
+
+    async def _with_features(self, name: str, values: TemplateContext) -> Response:
+        """Render a fragment that asks which features are shown."""
+        return self._fragment(name, values | {"hidden": await self.view.hidden()})
 
     def _known(self) -> Set[str]:
         """The revisions of the list items that the browser has already."""
@@ -161,7 +170,7 @@ class InboxPage:
             "mentions": await self._inbox.unread_mentions(self.tenant_id, self.member_id),
         }
 
-    async def _chat(self, conversation_id: ConversationId) -> TemplateContext:
+    async def _chat(self, conversation_id: ConversationId, hidden: Set[str]) -> TemplateContext:
         values = await self._header(conversation_id)
         quick_replies = await self._helpdesk.quick_replies(self.tenant_id, limit=200)
         draft = await self._conversations.draft(self.tenant_id, conversation_id, self.member_id)
@@ -170,7 +179,7 @@ class InboxPage:
         return {
             **values,
             **await self._thread(conversation_id, PAGE_SIZE),
-            **await self._panel(values["conversation"]),
+            **await self._panel(values["conversation"], hidden),
             **await self._upcoming(values["conversation"]),
             "only": None,
             "has_payment_links": is_test or (account and not account.simulated_only),
@@ -213,11 +222,11 @@ class InboxPage:
             values["proposals"] = await load_cards(self.view, conversation.id)
         return values
 
-    async def _panel(self, conversation: ConversationRow) -> TemplateContext:
+    async def _panel(self, conversation: ConversationRow, hidden: Set[str]) -> TemplateContext:
         tenant_id = self.tenant_id
         customer_id = conversation.customer_id
         only = self.view.region
-        values = dict[str, Any]()
+        values: TemplateContext = {"hidden": hidden}
         if only in (None, "panel-customer"):
             values["customer"] = await self._customers.get(tenant_id, customer_id)
         if only in (None, "panel-team"):
@@ -236,7 +245,11 @@ class InboxPage:
             )
             values["photos"] = await line_photos(self.view, *values["orders"].data)
         if only in (None, "panel-tickets"):
-            filters = TicketFilter(customer_id=customer_id)
+            filters = TicketFilter(
+                customer_id=customer_id,
+                unsolved=True if Feature.TICKETS in hidden else None,
+                include_duplicates=Feature.TEAM not in hidden,
+            )
             values["tickets"] = await self._tickets.list(tenant_id, filters, limit=_PANEL_ITEMS)
         if only in (None, "panel-follow-ups"):
             follow_up_filter = FollowUpFilter(conversation_id=conversation.id)

@@ -133,6 +133,8 @@ class EnteredForm(ItemsForm, AdjustmentForm):
     It is ``tab`` if the customer pays later.
     """
     tendered: str = Field(default="", max_length=limits.AMOUNT)
+    with_dropship: bool = False
+    """The search opened the form with the sender's fields, which the shop has not used yet."""
 
     @property
     def is_on_tab(self) -> bool:
@@ -147,6 +149,8 @@ class EnteredForm(ItemsForm, AdjustmentForm):
     def url_for(self, customer_id: CustomerId) -> str:
         """Return the address of the order form for a customer, with these fields filled in."""
         query = {"customer": str(customer_id)}
+        if self.with_dropship:
+            query["with"] = "dropship"
         if self.product or self.paid_now:
             names = set(EnteredForm.model_fields) - set(OptionFields.model_fields)
             fields = self.model_dump(mode="json", include=names, exclude_defaults=True)

@@ -28,6 +28,7 @@ from commerce_agent.infrastructure.persistence.work.kinds import (
 )
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
+from gateway.domain.value_objects.features import Feature
 from gateway.interface.console.cash_book import account_values, cash_book_values
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.orders.pages import owed_in_total, without_hidden_chat
@@ -260,7 +261,12 @@ async def _unsettled_money(view: View, cursor: str | None) -> dict[str, Any]:
     page = await unsettled(tenant_id, limit=_PAGE_SIZE, cursor=cursor)
     tickets = await view.ticket_queries.list(
         tenant_id,
-        TicketFilter(unsolved=True, opened_by=OPENED_BY, include_tests=False),
+        TicketFilter(
+            unsolved=True,
+            opened_by=OPENED_BY,
+            include_tests=False,
+            include_duplicates=Feature.TEAM not in await view.hidden(),
+        ),
         limit=_PAGE_SIZE,
     )
     values = await _with_orders(view, page) | {"tickets": tickets}

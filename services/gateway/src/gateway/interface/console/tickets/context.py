@@ -1,6 +1,6 @@
 """Template values shared by the ticket pages: member, customer and board names."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Set
 from typing import Any
 
 from commerce_agent.domain.entities.ticket import Ticket
@@ -20,13 +20,16 @@ def board_label(name: str) -> str:
     }.get(name, name)
 
 
-async def ticket_context(view: View, tickets: Iterable[Ticket]) -> dict[str, Any]:
-    """Load the names of the members and of these tickets' customers."""
+async def ticket_context(
+    view: View, tickets: Iterable[Ticket], hidden: Set[str] | None = None
+) -> dict[str, Any]:
+    """Load the names of the members and of these tickets' customers, and the hidden features."""
     members = await view.staff.list(view.tenant_id)
     customer_ids = {each.links.customer_id for each in tickets if each.links.customer_id}
     customer_ids.discard(WALK_IN)  # it stands for many people, and has no page
     return {
         "members": {member.id: member for member in members},
         "customer_names": await view.customer_queries.names(view.tenant_id, customer_ids),
+        "hidden": await view.hidden() if hidden is None else hidden,
         "board_label": board_label,
     }

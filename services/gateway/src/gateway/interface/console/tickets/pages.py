@@ -1,5 +1,6 @@
 """Console routes of the ticket list."""
 
+from dataclasses import replace
 from typing import Annotated, Final
 
 from fastapi import Depends, Request, Response
@@ -15,6 +16,7 @@ from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQ
 from gateway.application.services.auth.staff import StaffService
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
+from gateway.domain.value_objects.features import Feature
 from gateway.interface.console import forms
 from gateway.interface.console.forms import Search
 from gateway.interface.console.routing import console_router
@@ -62,15 +64,18 @@ class TicketListView:
 
     async def page(self) -> Response:
         """Render the unsolved tickets, or with ``done`` the solved ones, newest first."""
+        hidden = await self._view.hidden()
+        lists_all = bool(self._filter.text) or Feature.TEAM not in hidden
+        which = replace(self._filter, include_duplicates=lists_all)
         tickets = await self._tickets.list(
-            self.desk.tenant_id, self._filter, limit=_PAGE_SIZE, cursor=self._cursor
+            self.desk.tenant_id, which, limit=_PAGE_SIZE, cursor=self._cursor
         )
         return await self._view.page(
             "console/tickets/list.html",
             tickets=tickets,
             filters=self._filter,
             done=not self._filter.unsolved,
-            **await ticket_context(self._view, tickets.data),
+            **await ticket_context(self._view, tickets.data, hidden),
         )
 
 

@@ -22,7 +22,7 @@ async function show(path) {
   latest = mine;
   $("talk").setAttribute("aria-busy", "true");
   try {
-    const html = path === INBOX ? "" : await request(`${path}/chat`);
+    const html = path === INBOX ? "" : await request(`${path}/chat${location.search}`);
     if (mine !== latest) return false;
     if (chatUrl()) document.dispatchEvent(new Event("chat:closing"));
     $("talk").classList.remove("shows-panel");
