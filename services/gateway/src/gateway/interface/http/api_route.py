@@ -9,7 +9,6 @@ from typing import Annotated, Any, Final, TypeAlias
 import structlog
 from fastapi import Depends, Request
 from fastapi.exceptions import RequestValidationError
-from fastapi.routing import APIRoute
 from starlette.exceptions import HTTPException
 from starlette.responses import Response
 
@@ -30,6 +29,7 @@ from gateway.interface import errors
 from gateway.interface.currency import amounts_in, takes_money
 from gateway.interface.http.fresh_caller import refresh_caller
 from gateway.interface.http.query_parameters import QueryParameters
+from gateway.interface.http.route_matching import PrefilteredRoute
 from gateway.interface.http.stream_guard import set_caller
 from gateway.interface.http.tenant_check import check_path_tenant
 from shared.kernel import limits
@@ -74,7 +74,7 @@ then be repeated after any crash, and never end in `OutcomeUnknown`.
 """
 
 
-class ApiRoute(APIRoute):
+class ApiRoute(PrefilteredRoute):
     """A route that authenticates before reading the body, so anonymous bodies are never parsed."""
 
     def get_route_handler(self) -> Handler:

@@ -27,6 +27,7 @@ from gateway.interface.http.form_version import (
     FormVersion,
     versioning_forms,
 )
+from gateway.interface.http.route_matching import PrefilteredRoute
 from shared.kernel.errors import Unavailable
 
 _HEADERS_OF_THE_CHANGE: Final = (b"content-type", b"content-length", b"x-region")
@@ -123,7 +124,7 @@ async def _no_body() -> Message:
     return {"type": "http.request", "body": b""}
 
 
-class VersionedRoute(APIRoute):
+class VersionedRoute(PrefilteredRoute):
     """A route whose page can be drawn for `handle_if_current`."""
 
     async def draw(self, request: Request) -> Response:
