@@ -16,7 +16,7 @@ NAV = re.compile(r'<nav class="(?:nav|tabs|views)[^>]*aria-label="(.*?)"(.*?)</n
 FILTERS = ("Period", "Customer's language")
 """These rows look like tabs, but choose the dates or the language of the same page."""
 NOT_COUNTED = re.compile(
-    r"^(?!/console/|/docs)|/(new|import|cloud|test)\b|\.csv|[0-9a-f-]{36}|from=setup"
+    r"^(?!/console/|/docs)|/(new|import|export|cloud|test)\b|\.csv|[0-9a-f-]{36}|from=setup"
 )
 """Other sites, forms that add a record, downloads, single records and steps of the checklist."""
 
@@ -97,7 +97,11 @@ async def test_a_colleague_and_a_meta_number_bring_their_parts_back(http, stall,
     assert await shown() == set()
     await console_member(gateway_db, shop, "agent")
     assert await shown() == team
-    await rows.a_cloud_channel(gateway_db, shop.id)
+    await gateway_db.execute(
+        "UPDATE channels SET kind = 'whatsapp_cloud', session = $2, business_account_id = '2',"
+        " api_key_ciphertext = 'x', verify_token_ciphertext = 'x' WHERE id = $1",
+        *(shop.channel_id, str(shop.channel_id.int)[-15:]),
+    )
     assert await shown() == team | meta
 
 
