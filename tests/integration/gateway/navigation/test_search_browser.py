@@ -52,8 +52,7 @@ async def test_hits_follow_the_typing_and_lead_to_a_page(
         await orders_api.confirmed()  # any event of an order refreshes the counts
         await expect(badge).to_have_text("1")
 
-        await box.fill("ongkir")
-        await page.get_by_role("link", name="Pengiriman", exact=True).click()
+        await box.fill("kebijakan retur")
         await page.get_by_role("link", name="Kebijakan retur").click()
         await page.wait_for_url("**/settings/returns")
         await expect(page.locator("h1")).to_have_text("Pengiriman")

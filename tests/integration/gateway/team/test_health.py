@@ -20,8 +20,10 @@ from commerce_agent.application.services.channels.session_monitor import (
 from commerce_agent.application.tasks import repair_task, session_check_task
 from commerce_agent.infrastructure.alerts.health import _CONFIRM_SECONDS, HealthAlerts
 from commerce_agent.worker import SESSION_SWEEP_INTERVAL
+from gateway.application.ports.setup import DemoParts
 from gateway.infrastructure.health_monitor import _INTERVAL_SECONDS
 from gateway.infrastructure.heartbeat_url import _find_problem
+from gateway.infrastructure.persistence.setup import SqlSetup
 from shared.config.settings import WahaSettings
 from shared.health.problems import Problem, ProblemKind
 from shared.health.service_calls import Cause, OutsideService, ServiceCall
@@ -50,6 +52,8 @@ QUEUED = "SELECT payload->>'text' FROM queue_messages WHERE kind = 'alert.whatsa
 @pytest_asyncio.fixture(loop_scope="session")
 async def shop(platform, monkeypatch):
     """The only active shop of a healthy installation, with a linked number."""
+    # The banner about the demo model would take the place of a less urgent problem.
+    monkeypatch.setattr(SqlSetup, "demo_parts", AsyncMock(return_value=DemoParts()))
     monkeypatch.setattr("shared.health.checks.RELEASE_DATE", utc_now().date())
     for table in ("heartbeats", "off_server_backup", "queue_messages", "alert_senders"):
         await platform.db.execute(f"DELETE FROM {table}")
