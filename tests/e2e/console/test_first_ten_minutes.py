@@ -1,22 +1,36 @@
-"""An owner with a phone goes from the printed link to a paid test order and a linked number."""
+"""A food stall's owner goes from the printed link to her first paid order, on a phone."""
 
 import asyncio
+import json
 from dataclasses import dataclass
+from urllib.parse import urljoin, urlsplit
 
 import pytest
 from playwright.async_api import Page, expect
 
 from tests.support.browser import looking
+from tests.support.commerce.documents import MENU, menu_picture
+from tests.support.commerce.sales import ADD
 from tests.support.console import PHONE, page_problems
 from tests.support.fakes.fake_llm import CallTools, Fault, Say
 from tests.support.fakes.receiver import Receiver
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks, file
 from tests.support.gateway.team import push_keys
 from tests.support.product_pages import a_photo
 from tests.support.servers.up import NO_DELAYS, Up, ai_platform
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.browser
 
 PASSWORD = "rahasia sekali"
+ADDRESS = "Jl. Riau 5, Bandung"
+# Headless Chromium has no push service, so this stands in for it and for the permission prompt.
+PUSH_SERVICE = """
+Object.defineProperty(Notification, "permission", { value: "default" });
+Notification.requestPermission = async () => "granted";
+PushManager.prototype.getSubscription = async () => null;
+PushManager.prototype.subscribe = async () => ({ toJSON: () => (%s) });
+"""
 
 
 @pytest.fixture
@@ -29,154 +43,163 @@ async def press(page, name, role="button"):
     await page.get_by_role(role, name=name, exact=True).first.click()
 
 
-async def rest(page, path, data=None):
+async def rest(page, path):
     [cookie] = [each for each in await page.context.cookies() if each["name"] == "session"]
     answer = await page.request.fetch(
-        f"{page.url.partition('/console')[0]}/v1/crm/tenants/hijab-rina{path}",
-        method="POST" if data else "GET",
+        f"{page.url.partition('/console')[0]}/v1/crm/tenants/warung-rina{path}",
         headers={"authorization": f"Bearer {cookie['value']}"},
-        data=data,
     )
     return await answer.json()
 
 
 @dataclass
 class Owner:
-    """Uses only what is on the screen, and counts. A tap into a field is not counted."""
+    """Uses only what is on the screen, and counts. The tap into a field is part of the field."""
 
     page: Page
     taps: int = 0
     fields: int = 0
 
-    async def tap(self, name, role="button"):
-        await self.page.get_by_role(role, name=name, exact=True).tap()
+    async def touch(self, control):
+        await control.tap()
         self.taps += 1
+
+    async def tap(self, name, role="button"):
+        await self.touch(self.page.get_by_role(role, name=name, exact=True).last)
 
     async def fill(self, **values):
         for name, value in values.items():
-            await self.page.locator(f"[name={name.replace('__', '-')}]:visible").fill(value)
+            await self.page.locator(f"[name={name}]:visible").last.fill(value)
             self.fields += 1
 
-    async def pick_photo(self, control):
-        """One tap opens the gallery and one chooses. It also counts as a field."""
+    async def pick_photo(self, name, photo):
         async with self.page.expect_file_chooser() as opened:
-            await control.tap()
-        photo = {"name": "foto.jpg", "mimeType": "image/jpeg", "buffer": a_photo("navy")}
-        await (await opened.value).set_files(photo)
-        self.taps, self.fields = self.taps + 2, self.fields + 1
+            await self.touch(self.page.locator(f"[name={name}]"))
+        chooser = await opened.value
+        await chooser.set_files({"name": "foto.jpg", "mimeType": "image/jpeg", "buffer": photo})
+        self.taps += 2  # the gallery, and the photo
 
-    async def say(self, text, answer):
-        """A message counts as a field, and sending it as a tap."""
-        await self.page.locator("#text").fill(text)
-        self.fields += 1
-        await self.tap("Kirim")
-        await self.hears(answer)
-
-    async def hears(self, answer):
-        await expect(self.page.locator("#messages")).to_contain_text(answer)
-        await expect(self.page.locator(".row").last).to_contain_class("in")
-
-
-async def steps_done(page, count):
-    await page.get_by_text(f"{count} dari 9").wait_for()
+    async def reaches_step(self, number):
+        await self.page.get_by_text(f"Langkah {number} dari 6").wait_for()
+        assert await page_problems(self.page) == []
 
 
 async def open_shop(owner):
-    page = owner.page
     await owner.fill(
-        shop_name="Hijab Rina", owner_name="Rina", email="rina@example.com", password=PASSWORD
+        shop_name="Warung Rina", owner_name="Rina", email="rina@example.com", password=PASSWORD
     )
     await owner.tap("Buat toko saya")
+    assert await page_problems(owner.page) == []
+    await owner.tap("Hubungkan model", "link")
 
-    await owner.tap("Isi profil", "link")
-    await owner.fill(about="Gamis dan hijab", address="Jl. Riau 5, Bandung", closes_all="20:00")
-    assert await page_problems(page) == []
-    await owner.tap("Simpan")
-    await steps_done(page, 1)
 
-    await owner.tap("Tambah produk", "link")
-    await owner.fill(name="Gamis Aisyah", price="185.000", stock="5")
-    await owner.fill(values__0="Hitam, Navy, Krem", values__1="S, M, L")
-    await expect(page.locator("[id^=cell-]")).to_have_count(9)
-    await owner.tap("Simpan produk")
-    await steps_done(page, 2)
+async def connect_model(owner, llm):
+    """The fake needs the longer form. The recommended provider takes one field and one tap."""
+    page = owner.page
+    await owner.reaches_step(1)
+    await owner.touch(page.get_by_text("Pakai penyedia lain"))
+    await page.locator("select[name=provider]").select_option("openai_compatible")
+    owner.taps += 2
+    await owner.fill(base_url=llm.openai_url, api_key="a-key", model="kecil")
+    llm.script(Fault(401))
+    await owner.tap("Uji dan pakai")
+    await page.get_by_text("Model Anda tidak diubah").wait_for()
+    assert (await rest(page, ""))["llm_config_name"] == "offline"
+    llm.script(CallTools(("get_opening_hours", {"day": "Monday"})), "08:00", "Green and yellow")
+    await owner.tap("Uji dan pakai")
 
-    await owner.tap("Tambah pengetahuan", "link")
-    await owner.tap("Tanya jawab")
-    await owner.fill(title="Bisa tukar ukuran?", text="Bisa, dalam 7 hari.")
-    await owner.tap("Simpan")
-    await steps_done(page, 3)
 
-    await owner.tap("Atur ongkir", "link")
-    await owner.tap("Satu tarif", "radio")
-    await owner.fill(flat_fee="15.000")
-    assert await page_problems(page) == []
-    await owner.tap("Simpan")
-    await steps_done(page, 4)
+async def photograph_menu(owner, llm):
+    await owner.reaches_step(2)
+    rows = [{"name": name, "price": price} for name, price in MENU.items()]
+    llm.script(json.dumps({"rows": rows, "thousands": True}))
+    await owner.pick_photo("file", menu_picture())
+    await owner.tap("Periksa file")
+    await owner.tap("Impor 30 baris")
+    await owner.tap("Lanjutkan penyiapan", "link")
 
-    await owner.tap("Atur pembayaran", "link")
+
+async def choose_payment(owner):
+    await owner.reaches_step(3)
     await owner.tap("Transfer bank", "checkbox")
     await owner.fill(bank="BCA", number="1234567890", holder="Rina")
     await owner.tap("QRIS milik toko", "checkbox")
-    await owner.pick_photo(page.locator("[name=qris_image]"))
-    assert await page_problems(page) == []
+    await owner.pick_photo("qris_image", a_photo("navy"))
+    await owner.tap("Tunai saat ambil", "checkbox")
     await owner.tap("Simpan")
     await owner.fill(password=PASSWORD)
     await owner.tap("Lanjutkan")
-    await steps_done(page, 5)
+
+
+async def choose_delivery(owner):
+    await owner.reaches_step(4)
+    await owner.tap("Satu tarif", "radio")
+    await owner.fill(flat_fee="5.000", shop_address=ADDRESS)
+    await owner.tap("Simpan")
+
+
+async def turn_on_alerts(owner):
+    await owner.reaches_step(5)
+    await owner.tap("Aktifkan notifikasi")
+    owner.taps += 1  # the browser's "Allow"
+
+
+async def link_phone(owner, waha):
+    """Return the name of the number's session."""
+    page = owner.page
+    await owner.reaches_step(6)
+    await owner.tap("AI membalas semua orang", "radio")
+    await owner.tap("Hubungkan nomor")
+    await page.locator("[data-state]").wait_for()
+    [name] = [each for each in waha.sessions if each.startswith("shop-")]
+    waha.sessions[name].status = "SCAN_QR_CODE"
+    await page.locator(".scan img").wait_for()
+    await owner.fill(phone="0812 3456 7890")
+    await owner.tap("Minta kode penautan")
+    await page.locator(".pairing-code").wait_for()
     assert await page_problems(page) == []
+    owner.taps += 3  # WhatsApp's notification, its confirmation, and back to the browser
+    owner.fields += 1  # the code
+    waha.sessions[name].status = "WORKING"
+    await owner.tap("Pilih kontak pribadi", "link")
+    await owner.tap("Lewati: AI boleh membaca semua chat")
+    await page.get_by_text("Toko Anda sudah siap").wait_for()
+    return name
 
 
-async def order_and_approve(owner):
-    await owner.tap("Buka simulator", "link")
-    await owner.say("pesan 1 gamis aisyah navy M", "Navy")
-    await owner.say("kirim ke Jl. Dago 10, Coblong, Bandung", "Rp200.000")
-    await owner.say("ya", "1234567890")
-    await owner.tap("Lampirkan")
-    await owner.pick_photo(owner.page.get_by_role("menuitem", name="Foto"))
-    await owner.hears("sedang kami cek")
-    await owner.tap("Buka pesanan uji coba", "link")
+async def order_as_customer(page, waha, session, llm):
+    [webhook] = waha.sessions[session].config["webhooks"]
+    hooks = Webhooks(session=session, secret=webhook["hmac"]["key"])
+    url = urljoin(page.url, urlsplit(webhook["url"]).path)
+
+    async def say(text, reply, **more):
+        message = hooks.message(text, **more)
+        assert (await page.request.post(url, data=message.body, headers=message.headers)).ok
+        await until(lambda: reply in str(waha.texts(CUSTOMER)))
+
+    llm.script(
+        CallTools(("search_products", {"query": "nasi goreng ayam"})),
+        CallTools(ADD, ("quote_total", {"delivery": "pickup", "reply": "[[order]]"})),
+    )
+    await say("pesan 2 nasi goreng ayam, ambil sendiri", "Rp24.000")
+    prompt = str(llm.requests[-1].messages[0])
+    assert ADDRESS in prompt
+    assert "No opening hours are set" in prompt
+    await say("ya", "1234567890")
+    waha.files[f"/api/files/{session}/photo.jpg"] = (a_photo("white"), "image/jpeg")
+    await say(None, "sedang kami cek", media=file(session=session))
+
+
+async def approve_payment(owner):
+    await owner.tap("Beranda", "link")
+    await owner.touch(owner.page.locator("#attention").get_by_role("link", name="bukti"))
+    await owner.touch(owner.page.locator("main .row-link"))
     await owner.tap("Uang sudah masuk")
     await owner.tap("Catat dananya")
-    await steps_done(owner.page, 6)
-
-
-async def alert_by_whatsapp(page):
-    await press(page, "Aktifkan notifikasi", "link")
-    await page.locator("[name=phone]").fill("0812 9999 0000")
-    await press(page, "Simpan")
-    await page.get_by_text("Tersimpan. Aktifkan juga notifikasi").wait_for()
-
-    await page.goto(f"{page.url.partition('/console')[0]}/console/setup")
-    await expect(page.locator("#step-alerts")).to_contain_text("saat nomor toko terputus")
-
-
-async def alert_by_push(page, push):
-    await rest(page, "/me/alerts/devices", {"endpoint": push.url, "keys": push_keys()})
-    await page.reload()
-    await page.get_by_text("Toko Anda sudah siap").wait_for()
-
-
-async def connect_model(page, llm):
-    await press(page, "Hubungkan model", "link")
-    assert await page_problems(page) == []
-    await page.get_by_text("Pakai penyedia lain").click()
-    form = page.locator("#providers form").first
-    await form.locator("[name=provider]").select_option("openai_compatible")
-    await form.locator("[name=base_url]").fill(llm.openai_url)
-    await form.locator("[name=api_key]").fill("a-key")
-    await form.locator("[name=model]").fill("kecil")
-    llm.script(Fault(401))
-    await form.get_by_role("button", name="Uji dan pakai").click()
-    await page.get_by_text("Model Anda tidak diubah").wait_for()
-    assert (await rest(page, ""))["llm_config_name"] == "offline"
-    llm.script(CallTools(("get_opening_hours", {"day": "Monday"})), Say("08:00"))
-    await form.get_by_role("button", name="Uji dan pakai").click()
-    await steps_done(page, 7)
 
 
 async def try_persona(page, llm):
-    await press(page, "Model AI", "link")
+    await page.goto(urljoin(page.url, "/console/ai"))
     await page.locator("#behaviour summary").click()
     await page.locator("[name=persona]").fill("Kamu Sari.")
     await page.locator("[name=tone][value=formal]").check()
@@ -191,27 +214,9 @@ async def try_persona(page, llm):
         await expect(page.locator("#playground-chat")).to_contain_text(answer)
     prompt = str(llm.requests[-1].messages[0])
     assert all(part in prompt for part in ("Kamu Sari.", "Bapak/Ibu", "untuk pernikahan"))
-    await press(page, "Kembali", "link")
 
 
-async def link_phone(page, waha):
-    await press(page, "Hubungkan nomor", "link")
-    await press(page, "Hubungkan nomor")
-    await page.locator("[data-state]").wait_for()
-    [session] = [each for name, each in waha.sessions.items() if name.startswith("shop-")]
-    session.status = "SCAN_QR_CODE"
-    await page.locator(".scan img").wait_for()
-    await page.locator("[name=phone]").fill("0812 3456 7890")
-    await press(page, "Minta kode penautan")
-    await page.locator(".pairing-code").wait_for()
-    assert await page_problems(page) == []
-    session.status = "WORKING"
-    await press(page, "Pilih kontak pribadi", "link")
-    await press(page, "Lewati: AI boleh membaca semua chat")
-    await steps_done(page, 8)
-
-
-async def test_from_the_link_to_a_paid_test_order(tmp_path, browser, waha, llm, push):
+async def test_from_the_link_to_the_first_paid_order(tmp_path, browser, waha, llm, push):
     servers = {
         "WAHA_SERVER_URL": waha.url,
         "WAHA_API_KEY": waha.api_key,
@@ -222,20 +227,28 @@ async def test_from_the_link_to_a_paid_test_order(tmp_path, browser, waha, llm, 
         [link] = [line.split()[-1] for line in up.said if "/console/setup?token=" in line]
         phone = {"viewport": PHONE, "has_touch": True, "locale": "id-ID"}
         async with looking(browser, link, **phone) as (page, troubles):
+            subscription = json.dumps({"endpoint": push.url, "keys": push_keys()})
+            await page.add_init_script(PUSH_SERVICE % subscription)
             owner = Owner(page)
             await open_shop(owner)
-            await order_and_approve(owner)
-            assert owner.taps <= 35
-            assert owner.fields <= 28
+            await connect_model(owner, llm)
+            await photograph_menu(owner, llm)
+            await choose_payment(owner)
+            await choose_delivery(owner)
+            await turn_on_alerts(owner)
+            session = await link_phone(owner, waha)
+            await order_as_customer(page, waha, session, llm)
+            await approve_payment(owner)
+
+            assert owner.taps <= 45
+            assert owner.fields <= 18
             [order] = (await rest(page, "/orders"))["data"]
-            assert (order["status"], order["is_test"]) == ("paid", True)
-            [product] = (await rest(page, "/products"))["data"]
-            assert [each["stock"] for each in product["variants"]] == [5] * 9
-            await connect_model(page, llm)
+            assert (order["status"], order["is_test"]) == ("paid", False)
+            progress = await rest(page, "/setup")
+            left = {step for step, is_done in progress.items() if not is_done}
+            assert left == {"hours", "knowledge", "test_order"}
+
             await try_persona(page, llm)
-            await link_phone(page, waha)
-            await alert_by_whatsapp(page)
-            await alert_by_push(page, push)
             # the refused key, and the one request for her password
             assert [each for each in troubles if "422" not in each and "403" not in each] == []
             assert sum(each.startswith("403 ") for each in troubles) == 1, troubles

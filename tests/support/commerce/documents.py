@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 from openpyxl import Workbook
-from PIL import Image
+from PIL import Image, ImageDraw
 from pypdf import PdfWriter
 from pypdf.generic import ContentStream, DictionaryObject, NameObject
 
@@ -91,3 +91,22 @@ async def local_site(handle):
     app.router.add_route("*", "/{path:.*}", handle)
     async with TestServer(app, host="127.0.0.1") as server:
         yield f"127.0.0.1:{server.port}"
+
+
+DISHES = [
+    f"{dish} {kind}"
+    for dish in ("Nasi Goreng", "Mi Goreng", "Mi Rebus", "Kwetiau", "Bihun")
+    for kind in ("Ayam", "Sapi", "Udang", "Cumi", "Bakso", "Sosis")
+]
+MENU = {name: thousands for thousands, name in enumerate(DISHES, 12)}
+
+
+def menu_picture(form="JPEG"):
+    image = Image.new("RGB", (700, 1300), "ivory")
+    draw = ImageDraw.Draw(image)
+    for line, (name, price) in enumerate(MENU.items(), 1):
+        draw.text((50, 40 * line), name, "black", font_size=28)
+        draw.text((600, 40 * line), str(price), "black", font_size=28)
+    output = io.BytesIO()
+    image.save(output, form)
+    return output.getvalue()

@@ -56,7 +56,7 @@ async def test_one_key_connects_the_recommended_model(
     connect = partial(http.post, "/console/ai/model", headers=headers)
     answer = await connect(data={"provider": provider, "api_key": "sk-key"})
 
-    assert answer.headers["hx-redirect"] == "/console/setup"
+    assert answer.headers["hx-redirect"] == "/console/setup/next?after=model"
     query = "SELECT model, reasoning_effort FROM llm_configs WHERE tenant_id = $1 AND active"
     assert tuple(*await gateway_db.fetch(query, shop.id)) == ("gpt-5.4-mini", "low")
     assert "cannot hear voice notes" not in await ai.page()

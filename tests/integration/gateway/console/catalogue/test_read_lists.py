@@ -10,7 +10,6 @@ from datetime import timedelta
 
 import pytest
 import pytest_asyncio
-from PIL import Image, ImageDraw
 from playwright.async_api import expect
 from pypdf import PdfWriter
 
@@ -19,7 +18,7 @@ from shared.messaging.consume import consume
 from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
 from tests.support.browser import open_browser
-from tests.support.commerce.documents import a_pdf
+from tests.support.commerce.documents import MENU, a_pdf, menu_picture
 from tests.support.console import PHONE, page_problems
 from tests.support.fakes.fake_llm import FakeLlm, Fault, Hang, Say
 from tests.support.gateway.app import JPEG, a_key, a_shop, running, settings_for
@@ -30,12 +29,6 @@ from tests.support.waiting import until
 IMPORT = "/console/products/import"
 CAKES = "*KUE BASAH*\n- Klepon Rp. 1500\n- Nagasari Rp. 2000\n- Bolu pandan 35rb/loyang"
 CAKE_PRICES = {"Klepon": 1500, "Nagasari": 2000, "Bolu pandan": 35_000}
-DISHES = [
-    f"{dish} {kind}"
-    for dish in ("Nasi Goreng", "Mi Goreng", "Mi Rebus", "Kwetiau", "Bihun")
-    for kind in ("Ayam", "Sapi", "Udang", "Cumi", "Bakso", "Sosis")
-]
-MENU = {name: thousands for thousands, name in enumerate(DISHES, 12)}
 
 
 def settings_of(database):
@@ -150,17 +143,6 @@ def rows(*found, **more):
 
 def row(name, price, line=None, **more):
     return {"name": name, "price": price, "line": line, **more}
-
-
-def menu_picture(form="JPEG"):
-    image = Image.new("RGB", (700, 1300), "ivory")
-    draw = ImageDraw.Draw(image)
-    for line, (name, price) in enumerate(MENU.items(), 1):
-        draw.text((50, 40 * line), name, "black", font_size=28)
-        draw.text((600, 40 * line), str(price), "black", font_size=28)
-    output = io.BytesIO()
-    image.save(output, form)
-    return output.getvalue()
 
 
 def text_and_scan():

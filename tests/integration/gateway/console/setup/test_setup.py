@@ -254,6 +254,7 @@ async def test_alerts_by_whatsapp_alone_leave_the_step_open(http, gateway_db):
     progress = await http.get(f"/v1/crm/tenants/{shop.slug}/setup", headers=key)
     assert progress.json()["alerts"]
     assert not SetupProgress(**progress.json()).steps["alerts"]
+    assert "Also turn on alerts" in (await http.get("/console/setup", headers=owner)).text
 
 
 @pytest.mark.parametrize(
@@ -272,6 +273,36 @@ async def test_a_step_is_ticked_by_its_data_and_leads_back(http, rina, step, pat
 
     assert saved.headers["hx-redirect"] == "/console/setup"
     assert (await rina.rest("/setup"))[step]
+
+
+async def test_saving_a_step_opens_the_next_open_one_and_pick_up_needs_an_address(http, gateway_db):
+    shop = await a_shop(gateway_db)
+    _, owner = await console_member(gateway_db, shop)
+    owner["cookie"] = f"__Host-{owner['cookie']}"
+    shipping = "/console/settings/shipping?from=setup"
+    alerts = "/console/settings/alerts?from=setup"
+    get = partial(http.get, headers=owner)
+
+    async def page_after(step):
+        return (await get(f"/console/setup/next?after={step}")).headers["location"]
+
+    async def save(**fields):
+        form = {"asks_address": "true", "default_grams": "1000", "lead_minutes": "0"} | fields
+        headers = owner | {"hx-current-url": PUBLIC + shipping}
+        return await http.post("/console/settings/shipping/all", data=form, headers=headers)
+
+    assert list(field_errors(await save(charge="pick_up"))) == ["shop_address"]
+    assert await page_after("payment") == shipping
+
+    saved = await save(charge="free")
+    assert (await get(saved.headers["hx-redirect"])).headers["location"] == alerts
+    assert await page_after("payment") == alerts
+    assert await page_after("whatsapp") == "/console/setup"
+    assert await page_after("unknown") == "/console/ai?from=setup"
+
+    await save(charge="pick_up", shop_address="Jl. Riau 5")
+    assert "Jl. Riau 5" in (await get("/console/settings/shop")).text
+    assert "shop_address" not in (await get(shipping)).text
 
 
 async def test_an_import_from_the_checklist_ends_with_the_way_back(http, rina):

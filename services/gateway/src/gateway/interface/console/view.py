@@ -17,6 +17,7 @@ from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.domain.value_objects.features import Feature
 from gateway.interface.console.guide_contents import guide_url
 from gateway.interface.console.navigation import MENU, shown_pages, tabbed_page
+from gateway.interface.console.setup.sequence import find_step
 from gateway.interface.console.shop_status import ShopStatus, load_status
 from gateway.interface.http.console_session import ConsoleSession, CurrentSession
 from gateway.interface.pages import page, region_of
@@ -166,6 +167,7 @@ class View(Services):
             "shows": lambda feature: Feature(feature) not in hidden,
             "sections": shown_pages(MENU, self.caller, hidden, path),
             "from_setup": from_setup,
+            "setup_step": find_step(path) if from_setup else None,
             "tabbed": None if from_setup else tabbed_page(path, self.caller, hidden),
         }
 

@@ -16,7 +16,7 @@ from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.value_objects.delivery import Location
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.settings import AreaForm, TimesForm, save_area, save_times
-from gateway.interface.console.forms import FieldError, FormModel, parse_money
+from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import step_done
 from gateway.interface.console.view import CurrentView
@@ -43,9 +43,17 @@ class ShippingForm(FormModel):
     kilometres: list[str] = Field(default=[], max_length=MAX_TIERS)
     fee: list[str] = Field(default=[], max_length=MAX_TIERS)
 
+    @property
+    def offers_pick_up(self) -> bool:
+        return self.pick_up or self.charge is Charge.PICK_UP
+
 
 class ShippingPageForm(ShippingForm, AreaForm, TimesForm):
     """Everything that the page's one save button sends."""
+
+    asks_address: bool = False
+    """The page had the address field, because the shop's profile had no address."""
+    shop_address: str = Field(default="", max_length=limits.PROFILE_LINE)
 
 
 @router.get("/shipping")
@@ -76,13 +84,23 @@ async def save_shipping_page(
     async with all_or_nothing():
         await save_area(view, form)
         await save_times(view, form)
-        return await save_shipping(view, form)
+        response = await save_shipping(view, form)
+        if form.asks_address and form.offers_pick_up:
+            await _save_address(view, form.shop_address)
+        return response
 
 
 @router.post("/shipping")
 async def save_shipping(view: CurrentView, form: Annotated[ShippingForm, Form()]) -> Response:
     await view.tenants.set_shipping(view.tenant_id, await _shipping_rule(view, form))
     return step_done(view, _("Shipping saved"))
+
+
+async def _save_address(view: CurrentView, address: str) -> None:
+    if not address:
+        raise FieldError("shop_address", _("Enter the address, or switch pick-up off."))
+    with errors_on("shop_address", Invalid):
+        await view.tenants.update(view.tenant_id, profile_changes={"address": address})
 
 
 async def _shipping_rule(view: CurrentView, form: ShippingForm) -> ShippingRule:
@@ -99,7 +117,7 @@ async def _shipping_rule(view: CurrentView, form: ShippingForm) -> ShippingRule:
         raise FieldError("charge", _("First remove your zones and switch courier rates off."))
     free_from = parse_money("free_from", form.free_from, currency) if form.free_from else None
     return ShippingRule(
-        pick_up=form.pick_up or charge is Charge.PICK_UP,
+        pick_up=form.offers_pick_up,
         flat_fee=flat_fee,
         service_fee=_fee("service_fee", form.service_fee, currency),
         free_from=free_from.amount if free_from is not None else None,

@@ -5,14 +5,17 @@ from urllib.parse import urlsplit
 
 from fastapi import APIRouter, Form, Request, Response
 from pydantic import BaseModel, Field
+from starlette.responses import RedirectResponse
 
 from commerce_agent.domain.entities.member import BadEmail
 from commerce_agent.domain.entities.tenant import UnknownTimezone
 from gateway.application.services.setup.opening import SETUP_PATH, NewShop, SetupLinkInvalid
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import BadPassword, TlsRequired, TooManyLogins
 from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.setup.sequence import STEPS, next_page
 from gateway.interface.console.setup.steps import LANGUAGES, errors_by_field, time_zones
 from gateway.interface.console.sign_in.login import check_origin
 from gateway.interface.console.view import CurrentView, Services, get_view
@@ -28,6 +31,7 @@ from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.translations import _
 from gateway.interface.pages import page
 from gateway.interface.simulator.access import console_session, has_simulator
+from gateway.wiring.container import SetupServices
 from shared.kernel import limits
 from shared.kernel.audit_actor import ActorKind
 from shared.kernel.clock import utc_now
@@ -63,6 +67,7 @@ async def setup_page(request: Request, token: str | None = None) -> Response:
     return await view.page(
         "console/setup/checklist.html",
         progress=progress,
+        steps=STEPS,
         has_simulator=await has_simulator(request, view.tenant_id),
         address=view.setup.address,
     )
@@ -94,6 +99,15 @@ async def create_shop(request: Request, form: Annotated[NewShopForm, Form()]) ->
     seconds = (signed_in.session.ends_at - utc_now()).total_seconds()
     set_session_cookie(request, response, signed_in.token, int(seconds))
     return response
+
+
+@router.get("/next")
+async def open_next_step(
+    view: CurrentView, setup: Service[SetupServices], after: str = ""
+) -> Response:
+    """Redirect to the next step that is not done."""
+    progress = await setup.queries.progress(view.tenant_id)
+    return RedirectResponse(next_page(progress, after), status_code=303)
 
 
 @router.post("/own-shop")

@@ -14,6 +14,7 @@ from commerce_agent.domain.services.delivery.rules import AmbiguousPlace, Area, 
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.application.services.setup.opening import SETUP_PATH
 from gateway.interface.console.forms import FieldError, done, errors_on
+from gateway.interface.console.setup.sequence import find_step
 from gateway.interface.console.view import View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
@@ -44,12 +45,15 @@ def is_from_setup(view: View) -> bool:
 
 
 def after_step(view: View, otherwise: str | None = None) -> str | None:
-    """Return the page to open after saving: the checklist, if the member came from there."""
-    return SETUP_PATH if is_from_setup(view) else otherwise
+    """Return the page to open after saving. During set-up it is the next step or the checklist."""
+    if not is_from_setup(view):
+        return otherwise
+    step = find_step(urlsplit(view.request.headers["hx-current-url"]).path)
+    return step.next_url if step else SETUP_PATH
 
 
 def step_done(view: View, message: str) -> Response:
-    """Confirm a saved form, and return to the checklist if the member came from there."""
+    """Confirm a saved form, and lead on if the member came from the checklist."""
     return done(message, go_to=after_step(view), reload=True)
 
 
