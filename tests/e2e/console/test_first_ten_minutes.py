@@ -135,6 +135,7 @@ async def choose_delivery(owner):
     await owner.reaches_step(4)
     await owner.tap("Satu tarif", "radio")
     await owner.fill(flat_fee="5.000", shop_address=ADDRESS)
+    await owner.tap("Pesanan langsung dibuat, seperti makanan", "checkbox")
     await owner.tap("Simpan")
 
 
@@ -179,12 +180,12 @@ async def order_as_customer(page, waha, session, llm):
 
     llm.script(
         CallTools(("search_products", {"query": "nasi goreng ayam"})),
-        CallTools(ADD, ("quote_total", {"delivery": "pickup", "reply": "[[order]]"})),
+        CallTools(ADD, ("quote_total", {"delivery": "pick_up", "reply": "[[order]]"})),
     )
     await say("pesan 2 nasi goreng ayam, ambil sendiri", "Rp24.000")
     prompt = str(llm.requests[-1].messages[0])
     assert ADDRESS in prompt
-    assert "No opening hours are set" in prompt
+    assert "Opening hours are unknown" in prompt
     await say("ya", "1234567890")
     waha.files[f"/api/files/{session}/photo.jpg"] = (a_photo("white"), "image/jpeg")
     await say(None, "sedang kami cek", media=file(session=session))
@@ -192,8 +193,7 @@ async def order_as_customer(page, waha, session, llm):
 
 async def approve_payment(owner):
     await owner.tap("Beranda", "link")
-    await owner.touch(owner.page.locator("#attention").get_by_role("link", name="bukti"))
-    await owner.touch(owner.page.locator("main .row-link"))
+    await owner.tap("Pembayaran yang perlu dicek", "link")
     await owner.tap("Uang sudah masuk")
     await owner.tap("Catat dananya")
 

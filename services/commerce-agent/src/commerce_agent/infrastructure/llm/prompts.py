@@ -137,7 +137,7 @@ def limits(shop: ShopInfo) -> list[str]:
     """State what the shop lacks and a model would otherwise offer or leave open."""
     has = {
         "There are no voucher codes.": shop.features.has_vouchers,
-        "No opening hours are set; never guess them.": bool(shop.hours),
+        "Opening hours are unknown unless a text of the shop gives them.": bool(shop.hours),
         "The shop sends no message when something is back in stock; never offer one.": (
             shop.features.tells_of_restock
         ),

@@ -70,6 +70,7 @@ class CourierForm(FormModel):
 class TimesForm(FormModel):
     takes_times: bool = False
     lead_minutes: int = Field(default=0, ge=0, le=14 * 24 * 60)
+    serves_at_once: bool = False
 
 
 class TrialForm(FormModel):
@@ -158,7 +159,12 @@ async def save_times(view: CurrentView, form: Annotated[TimesForm, Form()]) -> R
     lead_time = timedelta(minutes=form.lead_minutes)
     await view.shipping.settings.change(
         view.tenant_id,
-        lambda rules: replace(rules, takes_times=form.takes_times, lead_time=lead_time),
+        lambda rules: replace(
+            rules,
+            takes_times=form.takes_times,
+            lead_time=lead_time,
+            serves_at_once=form.serves_at_once,
+        ),
     )
     return done(_("Saved"))
 
