@@ -188,7 +188,8 @@ async def order_as_customer(page, waha, session, llm):
     assert "Opening hours are unknown" in prompt
     await say("ya", "1234567890")
     waha.files[f"/api/files/{session}/photo.jpg"] = (a_photo("white"), "image/jpeg")
-    await say(None, "sedang kami cek", media=file(session=session))
+    llm.script(json.dumps({"receipt": True, "amount": 24_000}))
+    await say(None, "Hasilnya kami kabari", media=file(session=session))
 
 
 async def approve_payment(owner):

@@ -287,7 +287,7 @@ async def test_saving_a_step_opens_the_next_open_one_and_pick_up_needs_an_addres
         return (await get(f"/console/setup/next?after={step}")).headers["location"]
 
     async def save(**fields):
-        form = {"asks_address": "true", "default_grams": "1000", "lead_minutes": "0"} | fields
+        form = {"outside": "decline", "default_grams": "1000", "lead_minutes": "0"} | fields
         headers = owner | {"hx-current-url": PUBLIC + shipping}
         return await http.post("/console/settings/shipping/all", data=form, headers=headers)
 

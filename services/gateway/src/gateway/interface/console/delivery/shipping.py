@@ -18,7 +18,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.settings import AreaForm, TimesForm, save_area, save_times
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.setup.steps import step_done
+from gateway.interface.console.setup.steps import is_from_setup, step_done
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
@@ -51,9 +51,8 @@ class ShippingForm(FormModel):
 class ShippingPageForm(ShippingForm, AreaForm, TimesForm):
     """Everything that the page's one save button sends."""
 
-    asks_address: bool = False
-    """The page had the address field, because the shop's profile had no address."""
     shop_address: str = Field(default="", max_length=limits.PROFILE_LINE)
+    """The page has this field only while the profile has no address."""
 
 
 @router.get("/shipping")
@@ -85,7 +84,7 @@ async def save_shipping_page(
         await save_area(view, form)
         await save_times(view, form)
         response = await save_shipping(view, form)
-        if form.asks_address and form.offers_pick_up:
+        if form.offers_pick_up and not view.shop.profile.address:
             await _save_address(view, form.shop_address)
         return response
 
@@ -97,10 +96,12 @@ async def save_shipping(view: CurrentView, form: Annotated[ShippingForm, Form()]
 
 
 async def _save_address(view: CurrentView, address: str) -> None:
-    if not address:
+    """Store the pick-up address. Only set-up insists, because a shop may give it as knowledge."""
+    if address:
+        with errors_on("shop_address", Invalid):
+            await view.tenants.update(view.tenant_id, profile_changes={"address": address})
+    elif is_from_setup(view):
         raise FieldError("shop_address", _("Enter the address, or switch pick-up off."))
-    with errors_on("shop_address", Invalid):
-        await view.tenants.update(view.tenant_id, profile_changes={"address": address})
 
 
 async def _shipping_rule(view: CurrentView, form: ShippingForm) -> ShippingRule:
