@@ -70,6 +70,8 @@ class Failure:
     """Meta's explanation and code, for staff."""
     meta_code: int | None = None
     retry_after: timedelta | None = None
+    has_response: bool = True
+    """False after a timeout or a failed connection."""
 
     @property
     def is_temporary(self) -> bool:

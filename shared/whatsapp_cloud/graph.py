@@ -105,9 +105,9 @@ class GraphClient:
             failure = Failure(reason=error.code, remedy=Remedy.HOLD, detail=error.detail)
             raise error_for(failure) from error
         except _NEVER_SENT as error:
-            raise error_for(_outage(Remedy.RETRY, type(error).__name__)) from error
+            raise error_for(_no_response(Remedy.RETRY, error)) from error
         except (httpx2.HTTPError, TimeoutError) as error:
-            raise error_for(_outage(Remedy.UNKNOWN, type(error).__name__)) from error
+            raise error_for(_no_response(Remedy.UNKNOWN, error)) from error
         if not response.is_success:
             raise error_for(_failure_of(response, body))
         return body
@@ -147,6 +147,10 @@ def _classify_response(status: int, error: dict[str, Any]) -> Failure:
     if status == 401:
         return Failure(reason="token_refused", remedy=Remedy.HOLD, detail="Meta: HTTP 401")
     return Failure(reason="send_refused", remedy=Remedy.FAIL, detail=f"Meta: HTTP {status}")
+
+
+def _no_response(remedy: Remedy, error: Exception) -> Failure:
+    return replace(_outage(remedy, type(error).__name__), has_response=False)
 
 
 def _outage(remedy: Remedy, cause: str) -> Failure:

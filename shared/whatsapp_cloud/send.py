@@ -58,7 +58,7 @@ class CloudSender:
                 if dig(message, "message_status") in _HELD:
                     raise SendHeld(message_id)
                 return message_id
-        raise SendUnknown("Meta's response has no message id")
+        raise SendUnknown("Meta's response has no message id", has_response=True)
 
     async def mark_read(self, message_id: str, *, typing: bool = False) -> None:
         """Mark a message and all earlier ones as read. Typing lasts until the reply, or 25 s."""
@@ -73,7 +73,7 @@ class CloudSender:
             await self.graph.request("GET", self.graph.account.phone_number_id)
         except (MetaRefused, MetaUnavailable) as error:
             if error.failure.remedy is Remedy.UNKNOWN:
-                raise NotSent(error.failure.detail, reason=error.failure.reason) from error
+                raise _not_sent(error.failure) from error
 
     async def upload(self, data: bytes, mimetype: str, filename: str) -> str:
         """Upload a file and return its media id. An upload alone reaches no customer."""
@@ -82,10 +82,10 @@ class CloudSender:
         try:
             response = await self._post("media", data=form, files=files)
         except SendUnknown as error:
-            raise NotSent(error.detail) from error
+            raise NotSent(error.detail, **error.data) from error
         if media_id := name(response.get("id")):
             return media_id
-        raise NotSent("Meta's response has no media id")
+        raise NotSent("Meta's response has no media id", has_response=True)
 
     async def _post(self, edge: str, **request: Any) -> dict[str, Any]:
         with _as_send_errors():
@@ -166,7 +166,7 @@ def _send_error(failure: Failure) -> DomainError:
     reason = failure.reason
     match failure.remedy:
         case Remedy.RETRY:
-            return NotSent(detail, retry_after=failure.retry_after, reason=reason)
+            return _not_sent(failure)
         case Remedy.HOLD:
             return SessionNotReady(detail, status="failed", reason=reason)
         case Remedy.ALERT:
@@ -174,4 +174,13 @@ def _send_error(failure: Failure) -> DomainError:
         case Remedy.FAIL:
             return SendRefused(detail, reason=reason)
         case Remedy.UNKNOWN:
-            return SendUnknown(detail)
+            return SendUnknown(detail, has_response=failure.has_response)
+
+
+def _not_sent(failure: Failure) -> NotSent:
+    return NotSent(
+        failure.detail,
+        retry_after=failure.retry_after,
+        reason=failure.reason,
+        has_response=failure.has_response,
+    )

@@ -17,6 +17,7 @@ from tests.support import rows
 from tests.support.commerce.payments.shop import PaymentEnv, record, reverse
 from tests.support.commerce.payments.shop import payment_env as payment_env
 from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
+from tests.support.fakes.fake_waha import Reset, Status
 from tests.support.messenger import SenderEnv
 
 
@@ -294,7 +295,7 @@ async def test_staff_are_called_for_a_notice_that_cannot_be_checked(shop):
     assert await shop.attention() == ["not_delivered"]
 
 
-class TestPastMetasWindow:
+class TestAtMeta:
     @pytest_asyncio.fixture(loop_scope="session")
     async def waha(self):
         """Put Meta in the place of the fake WAHA."""
@@ -311,7 +312,7 @@ class TestPastMetasWindow:
         shop.chat = await rows.a_conversation(db, tenant, channel, shop.agent.customer_id)
         await rows.an_inbound(db, shop.chat, native_id="wamid.1")
 
-    async def test_a_notice_leaves_as_its_template(self, shop, waha):
+    async def test_past_the_window_a_notice_leaves_as_its_template(self, shop, waha):
         await shop.agent.db.execute(ADD_TEMPLATE, shop.chat.tenant_id, shop.chat.channel_id)
         await shop.paid()
         await shop.agent.later(hours=25)
@@ -329,3 +330,19 @@ class TestPastMetasWindow:
 
         assert await shop.outcomes() == [("failed", "window_closed")]
         assert await shop.attention() == ["not_delivered"]
+
+    @pytest.mark.parametrize(
+        ("path", "fault", "cause"),
+        [
+            ("", Status(500), "error"),
+            ("/messages", Status(500), "error"),
+            ("", Reset(), "no_answer"),
+        ],
+    )
+    async def test_an_error_is_told_from_no_response(self, shop, waha, path, fault, cause):
+        await shop.paid()
+        waha.fault(path, *[fault] * 5)
+
+        await shop.sender.work()
+
+        assert await shop.agent.db.fetchval("SELECT cause FROM service_failures") == cause

@@ -16,4 +16,7 @@ def explain(error: NotSent | SendUnknown) -> Cause | None:
     # A subclass means a disconnected number or a closed channel.
     if type(error) not in (NotSent, SendUnknown) or error.data.get("is_of_storage"):
         return None
-    return Cause.RATE_LIMITED if reason_of(error) == "rate_limited" else cause_of(error)
+    if reason_of(error) == "rate_limited":
+        return Cause.RATE_LIMITED
+    # Meta's errors carry no HTTP status, because it reports some of its outages with 400.
+    return Cause.ERROR if error.data.get("has_response") else cause_of(error)
