@@ -1,9 +1,11 @@
 """Every placed order is confirmed to the customer, and the conversation follows that order."""
 
 import asyncio
+from datetime import timedelta
 from functools import partial
 from pathlib import Path
 from runpy import run_path
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -206,6 +208,23 @@ async def test_staff_are_told_when_a_delayed_reply_loses_the_models_words(chat):
     assert "sudah kami catat" in send["body"]
     assert "bungkus" not in send["body"]
     assert (await chat_env.conversation())["attention"] == ["not_delivered"]
+
+
+async def test_a_confirmation_that_a_take_over_dropped_returns_with_the_lost_time(chat):
+    chat_env = chat.chat_env
+    await hold_up_confirmation(chat)
+    old_deadline = (await order(chat_env))["expires_at"]
+    await chat.wait(minutes=20)
+    await chat_env.people.take_over(chat_env.tenant, await chat_env.conversation_id(), actor="Ani")
+    for row in await chat_env.db.fetch("SELECT id FROM sends WHERE state = 'pending' ORDER BY seq"):
+        assert await chat_env.claim_send(row["id"]) == "cancelled"
+
+    await chat_env.drain()
+
+    [text] = await chat_env.bubbles("notice")
+    deadline = (await order(chat_env))["expires_at"]
+    assert deadline - old_deadline > timedelta(minutes=20)
+    assert f"{deadline.astimezone(ZoneInfo('Asia/Jakarta')):%H.%M}" in text
 
 
 def orders(chat_env, gateways):

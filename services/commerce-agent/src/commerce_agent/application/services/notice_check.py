@@ -68,11 +68,10 @@ class NoticeCheck:
 async def _check_all(uow: UnitOfWork, conversation: Conversation) -> None:
     notices = await uow.order_notices.waiting(conversation.id)
     channel = await uow.channels.get(conversation.channel_id)
-    if is_waiting(channel.heard_until, await uow.now()):
-        if channel.unable_to_send_since is not None:
-            return  # the messenger asks again
-        await _move_deadlines(uow, notices)
-    await _keep_time_to_pay(uow, notices)
+    is_behind = is_waiting(channel.heard_until, await uow.now())
+    if is_behind and channel.unable_to_send_since is not None:
+        return  # the messenger asks again
+    await _move_deadlines(uow, notices, is_behind=is_behind)
 
     kept: list[Notice] = []
     is_requeuing = False
@@ -96,26 +95,21 @@ async def _check_all(uow: UnitOfWork, conversation: Conversation) -> None:
             await uow.order_notices.release(waiting)
 
 
-async def _move_deadlines(uow: UnitOfWork, notices: Sequence[WaitingNotice]) -> None:
+async def _move_deadlines(
+    uow: UnitOfWork, notices: Sequence[WaitingNotice], *, is_behind: bool
+) -> None:
     """Add an outage's time now. To wait until the number has caught up would block the chat."""
     at = await uow.now()
-    order_ids = {order_id for notice in notices for order_id in notice.record.source.order_ids}
-    for order_id in sorted(order_ids):
-        order = await uow.orders.get(order_id)
-        # Not at each check: in a long queue, every replacement would be outdated in its turn.
-        if order.lost_time_added_at is None or order.is_overdue(at):
-            await add_lost_time_so_far(uow, order, at=at)
-    await uow.flush()  # notices record the saved versions
-
-
-async def _keep_time_to_pay(uow: UnitOfWork, notices: Sequence[WaitingNotice]) -> None:
-    """Keep an order from expiring before its customer is told of it, as while Meta's API fails."""
     sources = [notice.record.source for notice in notices]
     confirmations = [source for source in sources if source.subject is NoticeSubject.CONFIRMATION]
-    for order_id in sorted({order_id for source in confirmations for order_id in source.order_ids}):
+    for order_id in sorted({order_id for source in sources for order_id in source.order_ids}):
         order = await uow.orders.get(order_id)
-        await add_unannounced_time(uow, order, at=await uow.now())
-    await uow.flush()
+        # Not at each check: in a long queue, every replacement would be outdated in its turn.
+        if is_behind and (order.lost_time_added_at is None or order.is_overdue(at)):
+            await add_lost_time_so_far(uow, order, at=at)
+        if any(order_id in source.order_ids for source in confirmations):
+            await add_unannounced_time(uow, order, at=at)
+    await uow.flush()  # notices record the saved versions
 
 
 async def _renew_closed_link(

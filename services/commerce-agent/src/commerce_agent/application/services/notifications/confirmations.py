@@ -9,6 +9,7 @@ from commerce_agent.application.ports.conversations.notice_store import (
     NoticeSubject,
     WaitingNotice,
 )
+from commerce_agent.application.services.channels.held_deadlines import add_unannounced_time
 from commerce_agent.application.services.message_parts import text_parts, with_images
 from commerce_agent.application.services.notifications.notice import Notice, queue_notice
 from commerce_agent.application.services.notifications.send import (
@@ -54,6 +55,7 @@ async def announce_placed(
         tenant = await uow.tenants.get(order.tenant_id)
         if tenant.awaits_review(order.confirmed_at):
             continue  # it may have been announced and paid since the backup
+        await add_unannounced_time(uow, order, at=await uow.now())
         orders.append(order)
     if orders:
         notice = await _write_confirmation(uow, orders, language, then)
