@@ -116,6 +116,8 @@ async def test_it_is_refused_for_an_order_in_a_real_shops_books(bank_shop):
     await rows.a_channel(bank_shop.db, bank_shop.tenant_id, session="real")
     visitor = await a_visitor(bank_shop, is_test=False)
     order = await placed(bank_shop, "bank_transfer", customer=visitor)
+    transfers = SimulatedTransfers(bank_shop.orders.uow, random.Random())
+    assert await transfers.awaited(bank_shop.tenant_id, visitor) == []
     with pytest.raises(NotATestOrder):
         await send(bank_shop, visitor, order)
     assert await receipts(bank_shop) == []

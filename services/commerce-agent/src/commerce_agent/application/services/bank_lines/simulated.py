@@ -43,12 +43,13 @@ class SimulatedTransfers:
     rng: random.Random
 
     async def awaited(self, tenant_id: TenantId, customer_id: CustomerId) -> list[Order]:
-        """Return the customer's orders that await a transfer."""
+        """Return the customer's orders that await a transfer, except those in real books."""
         async with self.uow(tenant_id) as uow:
             if not await uow.conversations.is_simulated(customer_id):
                 return []
             orders = await uow.orders.awaiting_proof(customer_id, since=await uow.now())
-        return [order for order in orders if awaits_transfer(order)]
+            awaited = filter(awaits_transfer, orders)
+            return [order for order in awaited if not await _is_in_real_books(uow, order)]
 
     async def send(
         self, tenant_id: TenantId, customer_id: CustomerId, order_id: OrderId, amount: int
@@ -67,7 +68,7 @@ class SimulatedTransfers:
                 return  # unique codes make a deposit differ from its balance
             if not awaits_transfer(order):
                 raise NoAwaitedTransfer
-            if not order.is_test and await _has_real_number(uow):
+            if await _is_in_real_books(uow, order):
                 raise NotATestOrder
 
             tenant = await uow.tenants.get(tenant_id)
@@ -86,7 +87,9 @@ class SimulatedTransfers:
             await uow.commit()
 
 
-async def _has_real_number(uow: UnitOfWork) -> bool:
+async def _is_in_real_books(uow: UnitOfWork, order: Order) -> bool:
+    if order.is_test:
+        return False
     return any(not channel.capabilities.simulated for channel in await uow.channels.all())
 
 
