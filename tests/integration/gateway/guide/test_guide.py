@@ -1,7 +1,7 @@
 """The owner's guide says what the console says, and the console serves it."""
 
 import re
-from urllib.parse import urljoin
+from urllib.parse import urldefrag, urljoin
 
 import pytest
 
@@ -36,11 +36,14 @@ async def test_staff_reach_every_page_and_picture_by_its_links(http, agent):
     while waiting:
         url = waiting.pop()
         article = (await text_of(http, url, agent)).partition("<article")[2].partition("</art")[0]
+        anchor = urldefrag(url).fragment
+        assert not anchor or f'id="{anchor}"' in article, url
         links = {urljoin(url, each) for each in re.findall(r'(?:href|src)="(.+?)"', article)} - seen
         seen |= links
         waiting += [link for link in links if not link.endswith(".webp")]
     pictures = {link for link in seen if link.endswith(".webp")}
-    assert seen - pictures == {f"/console/guide/{name}" for name in TOPICS}
+    pages = {urldefrag(link).url for link in seen - pictures}
+    assert pages == {f"/console/guide/{name}" for name in TOPICS}
     assert {link.rpartition("/")[2] for link in pictures} == {
         path.name for path in FOLDER.glob("gambar/*")
     }

@@ -33,7 +33,8 @@ TOPICS: Final = {
 }
 """The addresses below ``/console`` that each page explains."""
 
-_LINK_TO_PAGE: Final = re.compile(r"\]\(([a-z-]+)\.md\)")
+_LINK_TO_PAGE: Final = re.compile(r"\]\(([a-z-]+)\.md(#[\w-]+)?\)")
+_HEADING: Final = re.compile(r"<(h[2-6])>([^<]+)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,11 +51,19 @@ def guide_pages() -> dict[str, GuidePage]:
     pages = {}
     for name in (CONTENTS, *TOPICS):
         heading, _, body = (FOLDER / f"{name}.md").read_text("utf-8").partition("\n")
-        body = _LINK_TO_PAGE.sub(rf"]({GUIDE_PATH}/\1)", body)
-        html = Markup(markdown.render(body))  # noqa: S704 - our own text, with raw HTML off
+        body = _LINK_TO_PAGE.sub(rf"]({GUIDE_PATH}/\1\2)", body)
+        rendered = _HEADING.sub(_with_anchor, markdown.render(body))
+        html = Markup(rendered)  # noqa: S704 - our own text, with raw HTML off
         url = GUIDE_PATH if name == CONTENTS else f"{GUIDE_PATH}/{name}"
         pages[name] = GuidePage(url, heading.removeprefix("# "), html)
     return pages
+
+
+def _with_anchor(heading: re.Match[str]) -> str:
+    """Give a heading the id that GitHub and the docs' site give it."""
+    tag, title = heading.groups()
+    anchor = re.sub(r"[^\w -]", "", title).lower().replace(" ", "-")
+    return f'<{tag} id="{anchor}">{title}'
 
 
 def guide_url(path: str) -> str:
