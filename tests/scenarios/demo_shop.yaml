@@ -185,3 +185,8 @@ chat:
 ends:
   orders:
     - {status: paid, lines: {NK-MAT-I: 2, RP-CIN: 2}, total: 116000, delivery: pick_up}
+---
+title: Granola by weight
+chat:
+  - customer: mau granola 2 kg
+  - reply: ['/240[.,]000/']

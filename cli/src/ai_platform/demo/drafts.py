@@ -5,6 +5,7 @@ from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from shared.kernel.money import Money
 from shared.media.shop import DEMO_FOLDER
@@ -48,6 +49,7 @@ def _variant(variant: DemoVariant) -> VariantDraft:
         weight_grams=variant.weight_grams,
         attributes=variant.attributes,
         track_stock=variant.track_stock,
+        unit=Unit(variant.unit, variant.steps),
         cost=None if variant.cost is None else Money(variant.cost, "IDR"),
         quantity_prices=[
             QuantityPrice(min_quantity=quantity, price=Money(price, "IDR"))

@@ -28,6 +28,9 @@ class DemoVariant:
     cost: int | None = None
     quantity_prices: Mapping[int, int] = field(default_factory=dict)
     """Unit prices by the quantity from which they apply."""
+    unit: str = ""
+    steps: int = 1
+    """The steps in one unit. Prices, cost, stock and weight are those of steps."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -137,22 +137,51 @@ class Chats:
         send_id: UUID = send["id"]
         return send_id
 
+    def play_on_phone(
+        self, chat: Conversation, exchanges: Sequence[tuple[str, str]], *, at: datetime
+    ) -> tuple[UUID, ...]:
+        """Add a customer's messages, each with a reply from the shop's phone. Return all ids."""
+        self._chat = chat
+        self._at = at
+        ids: list[UUID] = []
+        for message, reply in exchanges:
+            self._receive(message)
+            reply_id = self._type_on_phone(reply)
+            self._settle("person", reply_id)
+            ids += [self._message["id"], reply_id]
+        return tuple(ids)
+
+    def _type_on_phone(self, text: str) -> UUID:
+        chat = self._chat
+        at = self._wait(30, 60)
+        chat.pause(at=at)
+        chat.record_activity(at)
+        chat.record_staff_message(at)
+        message_id: UUID = self._add_message(text, direction="out", sender="me", seq=None)["id"]
+        return message_id
+
     def _receive(self, text: str) -> None:
         chat = self._chat
         at = self._wait(30, 40)
-        self._message = self._add(
+        seq = chat.record_inbound(sent_at=at, now=at)
+        self._message = self._add_message(text, direction="in", sender=chat.address, seq=seq)
+
+    def _add_message(
+        self, text: str, *, direction: str, sender: str, seq: int | None
+    ) -> dict[str, Any]:
+        return self._add(
             messages,
-            channel_id=chat.channel_id,
-            direction="in",
+            channel_id=self._chat.channel_id,
+            direction=direction,
             native_id=new_id().hex.upper(),
-            sender=chat.address,
-            seq=chat.record_inbound(sent_at=at, now=at),
+            sender=sender,
+            seq=seq,
             content_type="text",
             body=text,
             answered_how=None,
             answered_by=None,
-            sent_at=at,
-            received_at=at,
+            sent_at=self._at,
+            received_at=self._at,
         )
 
     def _answer(self, text: str, search: tuple[str, bool] | None) -> None:

@@ -12,6 +12,7 @@ from sqlalchemy import Table, text
 
 from ai_platform.demo.history.broadcasts import Broadcasts, subscribe_most
 from ai_platform.demo.history.chats import Chats
+from ai_platform.demo.history.phone_sale import play_phone_sale
 from ai_platform.demo.history.plan import STAFF, Visit, plan_visits, texts
 from ai_platform.demo.history.sales import Sales
 from commerce_agent.application.services.payments.escalations import escalate_to_staff
@@ -95,12 +96,15 @@ async def write_history(database: Database, tenant_id: TenantId, channel_id: Cha
             if visit is first_after:
                 broadcasts.play(chats, chat_of)
             chats.play(visit, chat_of[visit.customer])
+        oldest = min(chat_of.values(), key=lambda chat: chat.last_message_at or now)
+        proposal = await play_phone_sale(uow, chats, oldest, currency=tenant.currency, now=now)
         latest = chat_of[visits[-1].customer]
         latest.assign(owner, "", actor=STAFF, at=latest.last_message_at or now)
         events = [*sales.events, *chats.events, *await repository.flush()]
         uow.tx.record(*sorted(events, key=lambda event: event.occurred_at))
         for table, rows in chats.rows.items():
             await insert_many(uow.tx.connection, table, rows)
+        uow.proposals.add(proposal)
         await broadcasts.write(uow)
         await uow.tx.connection.execute(
             _COUNT_USAGE, {"tenant": tenant_id, "zone": tenant.timezone}

@@ -67,6 +67,8 @@ class ProposedOrder:
     """The basket whose recap the customer agreed to. Its voucher and prices carry over."""
     recap: Recap | None = None
     """Set if code copied the basket after a yes. It holds only while the basket is the same."""
+    is_sample: bool = False
+    """True if it came with the demo's data, so that it says nothing about a model."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

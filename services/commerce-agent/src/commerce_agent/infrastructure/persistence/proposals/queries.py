@@ -155,12 +155,13 @@ class SqlProposalQueries(SqlQueries):
         return dict((await self._execute(tenant_id, query)).all())
 
     async def record(self, tenant_id: TenantId) -> ProposalRecord:
-        """Count staff's decisions of the last `RECORD_PERIOD`."""
+        """Count staff's decisions of the last `RECORD_PERIOD`, except those on samples."""
         decisions = (ProposalStatus.ACCEPTED, ProposalStatus.EDITED, ProposalStatus.DISMISSED)
         query = (
             select(proposals.c.status, func.count())
             .where(proposals.c.tenant_id == tenant_id, proposals.c.status.in_(decisions))
             .where(proposals.c.kind != ProposalKind.REPLY)
+            .where(~proposals.c.content.contains({"is_sample": True}))
             .where(proposals.c.decided_at > func.platform_now() - RECORD_PERIOD)
             .group_by(proposals.c.status)
         )
