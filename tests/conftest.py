@@ -101,6 +101,13 @@ def _is_slow(item: pytest.Item) -> bool:
     return uses_hypothesis or item.get_closest_marker("slow") is not None
 
 
+def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    """Print a worker's failure at once, because a run that is cut off prints no summary."""
+    if report.failed and hasattr(report, "node"):
+        sys.stdout.write(f"\nFailed: {report.nodeid}\n{report.longreprtext[-1000:]}\n")
+        sys.stdout.flush()
+
+
 def pytest_report_header(config: pytest.Config) -> str:
     return f"fault seed: {config.option.fault_seed}"
 
