@@ -31,7 +31,7 @@ async def page_problems(page: Page) -> list[str]:
 
 async def visit_every_page(page: Page) -> AsyncIterator[str]:
     """Follow the console's links, one for each kind of page; yield each kind while it is open."""
-    waiting = {"/console/home": "/console/home"}
+    waiting = {"/console/home": "/console/home", "/console/search": "/console/search?unused=true"}
     seen = set(waiting)
     while waiting:
         kind = next(iter(waiting))

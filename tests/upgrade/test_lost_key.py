@@ -154,7 +154,7 @@ class Console:
 
     async def open_pages(self):
         """Open one page or dialog of each kind that the links lead to, and return the kinds."""
-        waiting = ["/console/home"]
+        waiting = ["/console/home", "/console/search?unused=true"]
         seen = set()
         while waiting:
             url = waiting.pop()

@@ -97,6 +97,7 @@ async def test_a_file_that_did_not_arrive_is_sent_again_by_one_click(
 async def test_staff_make_one_ticket_from_customer_messages(stack: Stack, browser: Browser) -> None:
     shop = await stack.a_shop("tiket")
     email = await stack.hire(shop.id, name="Sari")
+    await stack.hire(shop.id, name="Eka")
     await shop.call("POST", "/labels", {"name": "Rusak", "color": "#aa0000"})
     first = shop.hooks.message("pesanannya sudah sampai")
     await shop.receives(first)

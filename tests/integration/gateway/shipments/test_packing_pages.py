@@ -1,4 +1,4 @@
-"""The Packing page and an order's courier panel, against a fake Biteship."""
+"""The packing tabs and an order's courier panel, against a fake Biteship."""
 
 import json
 import re
