@@ -159,10 +159,13 @@ async def trading(data_dir, servers, postgres, version, code):
         await asyncio.to_thread(up.__exit__)
 
 
-# CI runs the newest and the oldest release to which a rollback is allowed.
 @pytest.mark.parametrize(
     "release",
-    [RELEASE_0_5, pytest.param(RELEASE_0_4, marks=pytest.mark.whole), RELEASE_0_3],
+    [
+        RELEASE_0_5,
+        pytest.param(RELEASE_0_4, marks=pytest.mark.whole),
+        pytest.param(RELEASE_0_3, marks=pytest.mark.whole),
+    ],
     ids=lambda r: r.name,
 )
 async def test_a_release_trades_on_todays_schema_and_today_goes_on(

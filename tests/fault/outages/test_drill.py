@@ -32,13 +32,9 @@ ALERT_TITLES = {
     "push": "[Nn]otifikasi|[Pp]ush",
     "smtp": "mail",
 }
-IN_CI = {
-    ("waha", Failure.LOGGED_OUT),
-    ("model", Failure.HANGING),
-    ("meta", Failure.ERRING),
-}
+IN_CI = ("waha", Failure.LOGGED_OUT)
 OUTAGES = [
-    pytest.param(service, failure, marks=() if (service, failure) in IN_CI else pytest.mark.whole)
+    pytest.param(service, failure, marks=() if (service, failure) == IN_CI else pytest.mark.whole)
     for failure in Failure
     for service in ALERT_TITLES
     if failure is not Failure.LOGGED_OUT or service == "waha"
