@@ -12,12 +12,12 @@ from starlette.responses import Response
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.progress import OrderFacts, Progress, progress_of
+from gateway.application.services.setup.sequence import find_step
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.domain.value_objects.features import Feature
 from gateway.interface.console.guide_contents import guide_url
 from gateway.interface.console.navigation import MENU, shown_pages, tabbed_page
-from gateway.interface.console.setup.sequence import find_step
 from gateway.interface.console.shop_status import ShopStatus, load_status
 from gateway.interface.http.console_session import ConsoleSession, CurrentSession
 from gateway.interface.pages import page, region_of

@@ -10,12 +10,12 @@ from starlette.responses import RedirectResponse
 from commerce_agent.domain.entities.member import BadEmail
 from commerce_agent.domain.entities.tenant import UnknownTimezone
 from gateway.application.services.setup.opening import SETUP_PATH, NewShop, SetupLinkInvalid
+from gateway.application.services.setup.sequence import STEPS, next_page
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import BadPassword, TlsRequired, TooManyLogins
 from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.setup.sequence import STEPS, next_page
 from gateway.interface.console.setup.steps import LANGUAGES, errors_by_field, time_zones
 from gateway.interface.console.sign_in.login import check_origin
 from gateway.interface.console.view import CurrentView, Services, get_view

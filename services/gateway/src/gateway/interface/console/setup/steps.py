@@ -13,8 +13,8 @@ from commerce_agent.domain.services.delivery.places import split_places
 from commerce_agent.domain.services.delivery.rules import AmbiguousPlace, Area, UnknownPlace
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.application.services.setup.opening import SETUP_PATH
+from gateway.application.services.setup.sequence import find_step
 from gateway.interface.console.forms import FieldError, done, errors_on
-from gateway.interface.console.setup.sequence import find_step
 from gateway.interface.console.view import View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
