@@ -506,6 +506,8 @@ async def test_a_missing_session_is_lost_for_its_shop_alone_and_reconnects(platf
     await sweep()
     assert (owner.titles, stranger.titles) == ([LOST], [])
     assert f"{PHONE} is disconnected" in await page(platform, shop, "inbox")
+    assert f"/settings/numbers/{shop.channel_id}" in await page(platform, shop, "health")
+    assert "Finish setting up" not in await page(platform, shop, "home")
     assert PHONE not in await page(platform, other, "health")
     assert [state for state, _ in await doctor(platform)] == [State.FAILED]
 
@@ -814,12 +816,12 @@ async def test_advice_is_for_home_and_settings_of_a_live_shop(platform, shop, mo
     await set_state(platform, pairing, "scan_qr_code")
     assert await found(platform) == ["no_copy", "old_release"]
 
-    for path in ("home", "settings/shop", "status?shown_on=/console/home"):
+    for path in ("home", "settings", "status?shown_on=/console/home"):
         text = await page(platform, shop, path)
         assert ("no backup outside" in text, "four months" in text) == (True, False)
     text = await page(platform, shop, "health")
     assert ("four months" in text, 'id="health"' in text) == (True, False)
-    for hidden in ((shop, "orders"), (shop, "home", "agent"), (pairing, "home")):
+    for hidden in ((shop, "settings/numbers"), (shop, "home", "agent"), (pairing, "home")):
         assert 'id="health"' not in await page(platform, *hidden)
 
 

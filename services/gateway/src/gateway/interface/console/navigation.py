@@ -296,6 +296,7 @@ MENU: Final = (
             Scope.ORDERS_WRITE,
             feature=Feature.DROPSHIP,
         ),
+        about=N_("From chats, and new sales at the counter"),
     ),
     _section(
         "products",
@@ -308,7 +309,7 @@ MENU: Final = (
             N_("Lower prices for chosen customers"),
             feature=Feature.PRICE_LISTS,
         ),
-        about=N_("Prices, stock and variants"),
+        about=N_("Menu, prices, stock and variants"),
     ),
     _section(
         "proposals",
@@ -323,9 +324,15 @@ MENU: Final = (
         Scope.CUSTOMERS_READ,  # a packer has no use for it
         Link("payments?tab=accounts", N_("Account balances"), Scope.BANK_READ),
         Link("payments/bank", N_("Bank lines"), Scope.BANK_READ),
+        about=N_("Cash book, closing the day, expenses, tabs and debts"),
     ),
     _section("returns", N_("Returns"), Scope.ORDERS_READ, feature=Feature.RETURNS),
-    _section("customers", N_("Customers"), Scope.CUSTOMERS_READ),
+    _section(
+        "customers",
+        N_("Customers"),
+        Scope.CUSTOMERS_READ,
+        about=N_("Buyers, and private contacts such as family"),
+    ),
     _section(
         "vouchers",
         N_("Vouchers"),

@@ -110,7 +110,7 @@ class View(Services):
         """Load the status. Advice is only for Home and Settings; a demo shop gets only outages."""
         status = await load_status(self.container, self.caller, self.tenant_id)
         path = self.request.query_params.get("shown_on", self.request.url.path)
-        lowest = Severity.ADVICE if path.startswith(_PAGES_WITH_ADVICE) else Severity.WARNING
+        lowest = Severity.ADVICE if path in _PAGES_WITH_ADVICE else Severity.WARNING
         lowest = Severity.OUTAGE if self.is_demo else lowest
         problems = [each for each in status.problems if each.kind.severity >= lowest]
         if self.shop.restore and not self.shop.restore.is_open:  # since the last reading
