@@ -1,7 +1,8 @@
 """Changing an order: the allowed states, inherited details and the receipt."""
 
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -90,9 +91,10 @@ def test_a_long_receipt_counts_its_items_and_keeps_its_total():
         ("12:00+07:00", "02/05/2024"),
         ("12:00+08:00", "02/05/2024"),
         ("19:41+07:00", "02/05/2024 20.41"),
+        (None, f"{AT.astimezone(ZoneInfo('Asia/Makassar')):%d/%m/%Y %H.%M}"),
     ],
 )
-def test_a_receipt_has_a_time_only_if_it_is_known(stored, printed):
+def test_a_receipt_has_the_payments_time_if_it_is_known(stored, printed):
     order = confirmed()
     payment = Payment.record(
         tenant_id=order.tenant_id,
@@ -104,10 +106,11 @@ def test_a_receipt_has_a_time_only_if_it_is_known(stored, printed):
         method=ManualMethod.BANK_TRANSFER,
         actor="Dewi",
         note="",
-        paid_at=datetime.fromisoformat(f"2024-05-02T{stored}"),
+        paid_at=stored and datetime.fromisoformat(f"2024-05-02T{stored}"),
         at=AT,
     )
     payment.receive(order.total, paid_id="R-1", applied=True, method=payment.method, at=AT)
     order.pay(at=AT)
+    payment.refund(1, by_hand=True, at=AT + timedelta(hours=1))
 
     assert receipt_of(order, [payment], "id", timezone="Asia/Makassar").endswith(printed)

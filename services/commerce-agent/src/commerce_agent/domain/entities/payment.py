@@ -107,6 +107,13 @@ class Payment(PaymentAttempt):
     """The refunds that staff paid themselves. Releases up to 0.3.0 did not list them."""
     _postings: list[Posting] = field(default_factory=list, init=False, repr=False)
 
+    @property
+    def received_at(self) -> datetime | None:
+        """When the money was booked. Of a provider's payment, a refund overwrites that time."""
+        if self.is_recorded:
+            return self.created_at
+        return None if self.balance.refunded else self.status_at
+
     @classmethod
     def start(
         cls,

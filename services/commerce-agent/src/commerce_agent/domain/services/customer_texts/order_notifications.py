@@ -130,10 +130,10 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "Please pay *{{ cash_due? }}* at the shop.\n{{ money_note? }}",
     },
     NotificationKind.REFUNDED: {
-        "id": "Dana *{{ amount }}* untuk pesanan *{{ number }}* sudah kami kembalikan. Waktu "
-        "masuknya tergantung bank atau dompet digital yang dipakai.\n{{ money_note? }}",
-        "en": "We have refunded *{{ amount }}* for order *{{ number }}*. When it arrives depends "
-        "on your bank or wallet.\n{{ money_note? }}",
+        "id": "Dana *{{ amount }}* untuk pesanan *{{ number }}* sudah kami kembalikan. Kalau lewat "
+        "bank atau dompet digital, dananya bisa perlu waktu untuk masuk.\n{{ money_note? }}",
+        "en": "We have refunded *{{ amount }}* for order *{{ number }}*. If it goes to a bank "
+        "or wallet, it can take time to arrive.\n{{ money_note? }}",
     },
     NotificationKind.UNMATCHED: {
         "id": "Kami menerima *{{ amount }}* untuk pesanan *{{ number }}*, tetapi dana ini tidak "

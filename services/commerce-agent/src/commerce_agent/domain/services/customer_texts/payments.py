@@ -233,9 +233,9 @@ def receipt_of(
     if len(parts) <= 1 and not any(unpaid.values()):  # a free order has no payment
         method, paid_at = rows[0] if rows else ("", _local_time(order.confirmed_at, timezone))
         return receipt_text(order, language, method=method, paid_at=paid_at)
-    amounts = [each.gross_applied[order.id] for each in parts]
+    amounts = [Money(each.gross_applied[order.id], order.currency) for each in parts]
     lines = [
-        f"• {format_money(Money(amount, order.currency), language)} – {', '.join(row)}"
+        f"• {format_money(amount, language)} – {', '.join(filter(None, row))}"
         for amount, row in zip(amounts, rows, strict=True)
     ]
     words = _TEXTS.get(language, _TEXTS["id"])
@@ -261,7 +261,7 @@ def _paid_when(payment: Payment, timezone: str) -> str:
     paid_at = payment.paid_at
     if paid_at and not has_known_time(paid_at, payment.amount.currency, timezone):
         return f"{paid_at.astimezone(ZoneInfo(timezone)):%d/%m/%Y}"
-    return _local_time(paid_at or payment.status_at, timezone)
+    return _local_time(paid_at or payment.received_at, timezone)
 
 
 def _local_time(moment: datetime | None, timezone: str) -> str:
