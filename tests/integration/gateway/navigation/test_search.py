@@ -38,6 +38,9 @@ async def search(http, text, headers):
         ("resi", "packing"),
         ("kirim promo", "broadcasts"),
         ("harga stok", "products"),
+        ("utang", "payments"),
+        ("tutup kas", "payments"),
+        ("keluarga", "customers"),
     ],
 )
 async def test_a_setting_is_found_by_the_owners_word_in_both_languages(http, owner, text, page):

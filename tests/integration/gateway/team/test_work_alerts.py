@@ -193,6 +193,20 @@ async def test_a_recorded_proposal_alerts_only_the_other_members(platform, work)
     assert any("is paid" in title for title in admin.titles)
 
 
+async def test_a_recorded_payment_is_no_news_to_the_member_who_took_it(platform, work):
+    order = await work.placed()
+    owner = await a_browser(platform, work.shop, "owner")
+    admin = await a_browser(platform, work.shop, "admin", name="Eka")
+
+    url = f"/v1/crm/tenants/{work.shop.slug}/orders/{order['id']}/record-payment"
+    body = {"method": "cash", "amount": order["total"]}
+    (await platform.http.post(url, json=body, headers=owner.headers)).raise_for_status()
+    await platform.work()
+
+    assert owner.titles == []
+    assert admin.titles == [f"Order {order['number']} is paid"]
+
+
 async def test_an_assisted_chat_alerts_only_when_it_is_overdue(platform, work):
     shop = work.shop
     await platform.db.execute(

@@ -29,7 +29,7 @@ from commerce_agent.domain.events.order_events import (
     OrderProofReceived,
     OrderRestOverdue,
 )
-from commerce_agent.domain.events.payment_events import CustomerProofUnmatched
+from commerce_agent.domain.events.payment_events import CustomerProofUnmatched, PaymentRecorded
 from commerce_agent.domain.events.product_events import StockLow
 from commerce_agent.domain.events.proposal_events import ProposalClosed
 from commerce_agent.domain.value_objects.alert import AlertKind
@@ -51,7 +51,8 @@ _MAX_LOW_STOCK_ALERTS: Final = 5
 """For one action, such as an import. Each alert opens the list of all that is low."""
 _WAITING_REASONS: Final = (Attention.ARRIVED_LATE, Attention.UNREADABLE)
 _SALE_KINDS: Final = (AlertKind.CASH_ORDER, AlertKind.ORDER_PAID, AlertKind.PART_PAID)
-"""These are no news to the member who records a proposal."""
+"""These are no news to the member who records the proposal or the payment."""
+_RECORDINGS: Final = (ProposalClosed.name, PaymentRecorded.name)
 _KINDS: Final = {
     ConversationHandedOver.name: AlertKind.NEEDS_PERSON,
     AttentionNeeded.name: AlertKind.NEEDS_PERSON,
@@ -125,7 +126,7 @@ class SqlAlertDispatcher:
 
 async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
     values = {"tenant": tx.tenant_id, "most": _BATCH_SIZE, "max_age": MAX_ALERT_AGE}
-    values |= {"names": [*_KINDS, ProposalClosed.name]}
+    values |= {"names": [*_KINDS, *_RECORDINGS]}
     values |= {"shop_pause": SHOP_PAUSE, "model_outage": MODEL_OUTAGE}
     events = (await tx.connection.execute(_NEW_EVENTS, values)).all()
     if not events:
@@ -133,7 +134,7 @@ async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
     # one action can record several events, such as a hand-over and its assignment
     alerted: set[tuple[str, UUID, UUID]] = set()
     low_stock_alerts: Counter[str] = Counter()
-    recorders = {(e.tx, e.body.get("actor")) for e in events if e.name == ProposalClosed.name}
+    recorders = {(e.tx, e.body.get("actor")) for e in events if e.name in _RECORDINGS}
     for event in events:
         kind = _KINDS.get(event.name)
         subject = _subject(kind, event) if kind else None
