@@ -26,7 +26,8 @@ UNFILTERED = (
     # Facts about the shop, a customer or an order, which every agent may read.
     "SELECT count(DISTINCT knowledge_questions.topic)",
     "AS test_order",
-    "AS vouchers, EXISTS",  # the features that the shop uses
+    "AS members_with_chats",  # the features that the shop uses
+    "count_1 FROM (SELECT open_proofs.id",  # how many payments need attention
     "SELECT bool_and(channels.kind",
     "AS chat FROM customers",
     "SELECT bool_and(via.is_test)",  # whether a customer is a test customer

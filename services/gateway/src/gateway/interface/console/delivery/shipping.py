@@ -8,12 +8,14 @@ from typing import Annotated, Final
 from fastapi import Form, Response
 from pydantic import Field
 
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.services.delivery.couriers import COURIERS
 from commerce_agent.domain.services.delivery.routes import Charge, chosen_charge
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.services.pricing import MAX_FEE, MAX_TIERS, DistanceTier, ShippingRule
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.value_objects.delivery import Location
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.settings import AreaForm, TimesForm, save_area, save_times
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
@@ -78,14 +80,14 @@ async def shipping_page(view: CurrentView) -> Response:
 
 @router.post("/shipping/all")
 async def save_shipping_page(
-    view: CurrentView, form: Annotated[ShippingPageForm, Form()]
+    view: CurrentView, form: Annotated[ShippingPageForm, Form()], tenants: Service[TenantService]
 ) -> Response:
     async with all_or_nothing():
         await save_area(view, form)
         await save_times(view, form)
         response = await save_shipping(view, form)
         if form.offers_pick_up and not view.shop.profile.address:
-            await _save_address(view, form.shop_address)
+            await _save_address(view, tenants, form.shop_address)
         return response
 
 
@@ -95,11 +97,11 @@ async def save_shipping(view: CurrentView, form: Annotated[ShippingForm, Form()]
     return step_done(view, _("Shipping saved"))
 
 
-async def _save_address(view: CurrentView, address: str) -> None:
+async def _save_address(view: CurrentView, tenants: TenantService, address: str) -> None:
     """Store the pick-up address. Only set-up insists, because a shop may give it as knowledge."""
     if address:
         with errors_on("shop_address", Invalid):
-            await view.tenants.update(view.tenant_id, profile_changes={"address": address})
+            await tenants.update(view.tenant_id, profile_changes={"address": address})
     elif is_from_setup(view):
         raise FieldError("shop_address", _("Enter the address, or switch pick-up off."))
 
