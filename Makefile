@@ -24,7 +24,7 @@ BIOME := .tools/biome/.installed-$(BIOME_VERSION)
 # compile its imports again.
 PYTEST := env -u PYTHONDONTWRITEBYTECODE $(BIN)/pytest -n 3 --dist loadfile --no-loadscope-reorder
 
-.PHONY: help setup run deploy rollback restore go-live deploy-check test test-changed test-all test-live screenshots scenarios fault mutants bench check check-types check-rest format docs images-check lock
+.PHONY: help setup run deploy rollback restore go-live deploy-check test test-changed test-all test-long test-live screenshots scenarios fault mutants bench check check-types check-rest format docs images-check lock
 
 help: ## Show this
 	@grep -hE '^[.a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-12s %s\n", $$1, $$2}'
@@ -60,6 +60,9 @@ test-changed: $(ENVIRONMENT) ## Run every test that the changes since a commit c
 
 test-all: $(ENVIRONMENT) ## Run all tests that CI runs: also the exhaustive, browser, RabbitMQ, fault and upgrade ones
 	$(PYTEST) $(ARGS)
+
+test-long: $(ENVIRONMENT) ## Run the upgrade, end-to-end and integration tests that are too long for CI
+	$(PYTEST) -m whole tests/upgrade tests/e2e tests/integration $(ARGS)
 
 test-live: $(ENVIRONMENT) ## Check the real providers that LIVE_* variables name; ARGS=xendit checks one
 	@$(BIN)/python -m tests.live $(ARGS)

@@ -92,6 +92,7 @@ async def test_that_provider_answers_jobs(
     assert (ended.trouble, ended.failures, ended.passed) == (None, (), 2)
 
 
+@pytest.mark.whole
 async def test_a_feature_is_added_from_the_table_to_the_translated_page(tree: Path) -> None:
     last = max((tree / "shared/persistence/migrations/versions").glob("[0-9]*.py")).name[:4]
 
@@ -133,6 +134,7 @@ async def test_an_agent_node_is_added_as_documented_and_runs_in_the_graph(tree: 
     await _is_in_our_style(steps, tree)
 
 
+@pytest.mark.whole
 async def test_an_endpoint_is_added_as_documented_and_answers(tree: Path) -> None:
     steps = recipe("add-an-endpoint")
     [proved] = await follow(steps, tree)

@@ -131,6 +131,7 @@ async def open_shop(stack, waha):
 
 
 @pytest.mark.browser
+@pytest.mark.whole
 async def test_no_customer_gets_a_false_message(embedded_postgres, bucket, waha, browser, tmp_path):
     for name in ("old", "new"):
         (tmp_path / name).mkdir()

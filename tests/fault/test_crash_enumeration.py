@@ -8,9 +8,8 @@ auditor finds nothing and the scenario's own promises hold
 (`tests/support/faults/crash_scenarios.py` says exactly which, and which single bubble may be lost
 where).
 
-The short part strikes every commit, send and answer of the simplest scenario, of the post of a job
-and of a callback, every boundary of a job, and a sample of the rest, drawn with the fault seed; the
-whole is `make fault`.
+The short part strikes every commit, send and answer of the post of a job and of a callback, every
+boundary of a job, and a sample of the rest, drawn with the fault seed; the whole is `make fault`.
 """
 
 import asyncio
@@ -98,6 +97,7 @@ async def test_idle_services_cross_no_boundary(laboratory: Laboratory) -> None:
         assert run.boundaries() == []
 
 
+@pytest.mark.whole
 async def test_crash_just_after_a_commit_or_call_is_recovered(
     simplest: Enumeration, recording: Recording
 ) -> None:

@@ -227,6 +227,7 @@ def open_stack(
     )
 
 
+@pytest.mark.whole
 async def test_two_of_each_lose_nothing_while_they_die(
     open_stack: Callable[[Mapping[str, str]], Stack],
     llm: FakeLlm,

@@ -67,6 +67,7 @@ def test_the_file_is_private_and_holds_the_keys_only_if_it_says_so(backup):
         assert [key.encode() in content for key in KEYS.values()] == [has_keys] * 2
 
 
+@pytest.mark.whole
 async def test_a_managed_database_is_restored_and_backed_up_without_loss(backup, new_database):
     first = new_database("first")
     second = new_database("second")

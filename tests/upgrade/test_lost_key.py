@@ -168,6 +168,7 @@ class Console:
         return seen
 
 
+@pytest.mark.whole
 async def test_the_shops_of_a_release_work_again(old_data_dir, servers, folder):
     fork_server.start()  # it must belong to the main thread
     file = folder / "backup.zip"

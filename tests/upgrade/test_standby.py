@@ -120,6 +120,7 @@ async def watching(database):
         await cancel_and_wait([task])
 
 
+@pytest.mark.whole
 async def test_only_the_latest_restore_is_live_until_another_server_takes_over(
     old, new_database, bucket, on, monkeypatch
 ):

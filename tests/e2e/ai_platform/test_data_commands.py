@@ -4,12 +4,14 @@ import json
 from zipfile import ZipFile
 
 import httpx2
+import pytest
 
 from tests.support.servers.up import Up, ai_platform
 
 CREATE = ("shops", "create", "senja", "--name", "Senja", "--owner", "rina@example.test", "--json")
 
 
+@pytest.mark.whole
 def test_a_running_platform_rotates_its_key_and_deletes_a_shop(tmp_path):
     data_dir = tmp_path / "data"
 

@@ -149,6 +149,7 @@ def test_it_says_where_everything_is(platform: Up) -> None:
         assert _status(f"{platform.base_url}/shop/{slug}") == 200
 
 
+@pytest.mark.whole
 def test_the_offline_model_passes_the_demo_shops_ai_tests(platform: Up) -> None:
     facts = _facts(platform.data_dir)
     for shop in (facts, *facts["other_shops"]):
@@ -348,10 +349,10 @@ def test_it_stops_in_order_though_nobody_reads_what_it_says(used: Path) -> None:
 @pytest.mark.parametrize(
     ("signum", "group"),
     [
-        pytest.param(signal.SIGTERM, False, id="make is told to end"),
+        pytest.param(signal.SIGTERM, False, id="make is told to end", marks=pytest.mark.whole),
         pytest.param(signal.SIGINT, True, id="Ctrl-C on the terminal"),
         pytest.param(signal.SIGHUP, True, id="the terminal is closed", marks=pytest.mark.whole),
-        pytest.param(signal.SIGKILL, False, id="make is killed"),
+        pytest.param(signal.SIGKILL, False, id="make is killed", marks=pytest.mark.whole),
         pytest.param(
             signal.SIGKILL, True, id="everything in the terminal is killed", marks=pytest.mark.whole
         ),
@@ -370,6 +371,7 @@ def test_signal_to_make_run_stops_every_process(
     assert wait_until_gone(str(used), str(runtime_dir(used)), timeout=35) == {}
 
 
+@pytest.mark.whole
 def test_a_killed_supervisor_leaves_nothing_behind(used: Path) -> None:
     with Up(used, command=COMMAND) as up:
         up.ready()

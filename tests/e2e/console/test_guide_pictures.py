@@ -11,6 +11,7 @@ from tests.support.servers.up import NO_DELAYS, Up
 pytestmark = pytest.mark.browser
 
 
+@pytest.mark.whole
 async def test_every_picture_is_taken_from_a_page_without_problems(tmp_path, browser):
     data_dir = tmp_path / "data"
     with Up(data_dir, env=NO_DELAYS) as up:

@@ -49,6 +49,7 @@ def good(request):
     return RIGHT if RIGHT in request.tool_results[0] else UNHELPFUL
 
 
+@pytest.mark.whole
 async def test_she_corrects_a_reply_and_sees_what_a_worse_model_breaks(stack, browser, llm, waha):
     llm.rule = good
     shop = await stack.a_shop("ajar", llm=llm, waha=waha, products=PRODUCTS)

@@ -42,6 +42,7 @@ async def a_waiting_chat(stack, slug):
     return shop, email, question
 
 
+@pytest.mark.whole
 async def test_a_chat_becomes_a_shipped_order_with_nothing_sent_twice(stack, browser):
     shop, email, question = await a_waiting_chat(stack, "sinyal")
     async with looking(browser, f"{stack.base_url}/console", **TOUCH) as (page, _):

@@ -2,6 +2,8 @@
 
 import asyncio
 
+import pytest
+
 from tests.support.commerce.cloud_shop import CREDENTIALS
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.meta_webhooks import change, text
@@ -41,6 +43,7 @@ async def come_to_rest(stack, meta):
     await until(is_idle, seconds=120)
 
 
+@pytest.mark.whole
 async def test_every_chat_ends_delivered_or_with_a_person(tmp_path, embedded_postgres):
     async with (
         UnreliableMeta(temporary=0.25, final=0.08) as meta,

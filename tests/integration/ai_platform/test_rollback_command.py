@@ -4,6 +4,8 @@ import asyncio
 import subprocess
 import sys
 
+import pytest
+
 from ai_platform.rollback.check import find_refusals
 from shared.kernel.ids import new_id
 from shared.persistence.migrate import known_revisions, migrate
@@ -53,6 +55,7 @@ async def test_it_refuses_what_it_cannot_judge(test_database):
     assert (code, "is not the owner" in output) == (1, True)
 
 
+@pytest.mark.whole
 async def test_it_reads_only_what_an_earlier_schema_has(postgres, monkeypatch):
     for module in ("shared.persistence.migrate", "ai_platform.rollback.check"):
         # each call would load every migration again

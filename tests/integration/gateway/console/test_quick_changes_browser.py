@@ -346,6 +346,7 @@ async def tap_moves(page, random):
 
 
 @pytest.mark.parametrize("seed", range(FIRST_SEED, LAST_SEED + 1))
+@pytest.mark.whole
 async def test_random_taps_on_an_unsteady_connection_are_stored_as_tapped(
     page, gateway_db, shop, http, orders_api, goods, seed
 ):
