@@ -26,7 +26,7 @@ _SHOP_INTERVAL: Final = timedelta(seconds=30)
 _REQUEST_INTERVAL: Final = timedelta(minutes=1)
 """Between two looks for a request, so that a burst of them makes one upload."""
 _FIRST_RETRY: Final = timedelta(minutes=1)
-"""Soon, so that one failed upload alerts nobody."""
+"""The retry delay. It is short, so that one failed upload alerts nobody."""
 _LAST_UPLOAD_TIMEOUT: Final = timedelta(seconds=45)
 """Shorter than the ``stop_grace_period`` of Compose's ``daily-backup``."""
 _INSERT: Final = "INSERT INTO backup_schedule (due_at) VALUES (platform_now() + $1::interval)"

@@ -30,9 +30,9 @@ class ComparedDays:
     first_day: date
     start: datetime
     until: datetime
-    """Where the balances are compared."""
+    """The point at which the balances are compared."""
     checked_until: datetime
-    """Where the lines end. It is after `until` if the newest have no balance."""
+    """The end of the lines. It is after `until` if the newest have no balance."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

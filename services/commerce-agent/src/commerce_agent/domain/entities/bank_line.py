@@ -65,7 +65,7 @@ class LineLink:
     is_booked: bool = False
     """True if the entry was booked from the line, so that undoing reverses it."""
     corrected_from: int | None = None
-    """What a receipt had before it was corrected to the line. Undoing restores that."""
+    """A receipt's amount before its correction to the line. Undoing restores it."""
 
 
 @dataclass(eq=False, kw_only=True)

@@ -17,7 +17,7 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Offers:
-    """What each of some lines may be, by its id."""
+    """The possible matches of bank lines, by line id."""
 
     candidates: Mapping[UUID, Sequence[Candidate]]
     moves: Mapping[UUID, SuggestedMove | None]

@@ -52,7 +52,7 @@ class Entry:
 
 @dataclass(frozen=True, slots=True)
 class Contents:
-    """What a statement holds, in whichever format it came."""
+    """A statement's content, independent of its file format."""
 
     entries: Sequence[Entry]
     stated: Sequence[Stated]

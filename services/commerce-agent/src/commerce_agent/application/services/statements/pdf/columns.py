@@ -34,20 +34,20 @@ class Money:
     column_sign: int | None
     """The sign that the table's columns suggest."""
     left: float
-    """Where the row's text ends."""
+    """The position at which the row's text ends."""
 
 
 @dataclass(frozen=True, slots=True)
 class Columns:
-    """What a header says. The defaults stand for a table without one."""
+    """The columns that a header names. The defaults stand for a table without one."""
 
     money_left: float | None = None
-    """Where the figures begin, if the titles stand above their columns."""
+    """The start of the figures, if the titles stand above their columns."""
     sides: tuple[tuple[Word, int], ...] = ()
     """The titles for money out and in, from left to right, with their signs."""
     has_balance: bool = True
     money_right: float = inf
-    """Where a column of text begins that follows the figures."""
+    """The start of a text column that follows the figures."""
 
     @property
     def is_aligned(self) -> bool:
