@@ -105,8 +105,10 @@ async def _follow(database: Database, gate: Gate) -> None:
 
 
 async def _is_check_due(database: Database) -> bool:
+    # Not now(): another service may have asked for the check since this transaction began.
+    is_due = installation.c.check_due_at <= func.clock_timestamp()
     async with system_transaction(database, SystemRole.SWEEPER) as connection:
-        return bool(await connection.scalar(select(installation.c.check_due_at <= func.now())))
+        return bool(await connection.scalar(select(is_due)))
 
 
 async def _set_check_due(database: Database, at: ColumnElement[datetime] | None) -> bool:

@@ -21,7 +21,7 @@ from ai_platform.standby.replacement import ReplacementWatch
 from shared.config.settings import BackupSettings
 from shared.media.bucket import open_bucket
 from shared.messaging.cancellation import cancel_and_wait
-from shared.persistence.database import open_database
+from shared.persistence.database import open_database, system_transaction
 from shared.standby.gate import InstallationState
 from shared.standby.watch import watch_state
 from tests.support.backups import refusal, run
@@ -266,6 +266,24 @@ async def test_a_silent_bucket_or_a_missing_check_delays_a_start_only_briefly(ol
     silent.close()
     for writer in callers:
         writer.close()
+
+
+async def test_another_starting_service_does_not_end_the_wait_for_the_check(old, monkeypatch):
+    ask = "UPDATE installation SET check_due_at = now()"
+    await old.execute(ask)
+    reads = []
+
+    @asynccontextmanager
+    async def overtaken(*arguments):
+        async with system_transaction(*arguments) as connection:
+            await old.execute(ask)
+            yield connection
+        reads.append(connection)
+
+    async with open_database(old.settings) as database, watch_state(database) as gate:
+        monkeypatch.setattr("shared.standby.watch.system_transaction", overtaken)
+        await until(lambda: len(reads) >= 3)
+        assert gate.state is None
 
 
 async def test_a_replaced_server_comes_back_silent_and_goes_live_without_stale_messages(
