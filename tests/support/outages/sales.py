@@ -11,6 +11,7 @@ from tests.support.outages.wire import Failure
 
 _RECEIVED = re.compile(r"Pembayaran .* sudah kami terima")
 _UNPAID = re.compile(r"belum dibayar|Mohon bayar|menunggu pembayaran|belum kami terima")
+_MAX_REPLY_SECONDS = 180
 _LINK = "http://127.0.0.1:"
 _DELIVERY = "pesan 1 kopi arabika, kirim ke Jl. Darmo No. 5, Wonokromo, Surabaya 60241"
 
@@ -26,6 +27,7 @@ class Sales:
         self._far_away = shop.a_customer("asks for delivery")
         self._speaking = shop.a_customer("sends a voice note")
         self._payers = (self._with_proof, self._by_feed, self._by_link)
+        self._proof_seen_at = None
 
     async def begin(self):
         """Place three orders, and bring a fourth to its recap."""
@@ -102,10 +104,18 @@ class Sales:
         return is_key_rejected or wires["meta"].failure or wires["media_bucket"].failure
 
     async def approve_proof(self):
-        """Do the owner's part, once the proof has reached her."""
+        """Do the owner's part, once the proof has reached her.
+
+        She waits for the reply that it is being checked, which a paid order would not get.
+        """
         path = f"/orders/{self._with_proof.order['id']}"
         order = await self._shop.call("GET", path)
-        if order["proof_at"]:
+        if not order["proof_at"]:
+            return
+
+        self._proof_seen_at = self._proof_seen_at or time.time()
+        has_waited = time.time() - self._proof_seen_at > _MAX_REPLY_SECONDS
+        if has_waited or self._with_proof.has_read(self._with_proof.awaits):
             await self._shop.call("POST", f"{path}/approve-proof", {})
 
     async def missing(self):
