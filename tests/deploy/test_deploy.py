@@ -111,6 +111,18 @@ def test_rollback_and_forward_again(shop: Installation) -> None:
     _assert_sells(shop)
 
 
+def test_rollback_refuses_while_the_ai_only_assists(shop: Installation) -> None:
+    [number] = shop.api("GET", "/v1/whatsapp/sessions")["data"]
+    path = f"/channels/{number['channel_id']}"
+    shop.api("PATCH", path, {"ai_mode": "assist", "allows_demo_model": True})
+    before = shop.starts(), shop.settings
+    assert "the AI does not answer everyone" in shop.make("rollback", fails=True)
+    assert (shop.starts(), shop.settings) == before
+
+    shop.api("PATCH", path, {"ai_mode": "answer"})
+    _assert_sells(shop)
+
+
 def test_waha_alone_is_upgraded_and_rolled_back(shop: Installation) -> None:
     earlier = shop.settings["WAHA_IMAGE"]
     shop.add_settings(WAHA_IMAGE=shop.build_waha(3))
