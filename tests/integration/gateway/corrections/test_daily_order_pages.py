@@ -45,7 +45,7 @@ def statements():
     event.remove(Engine, "before_cursor_execute", note)
 
 
-async def test_each_order_is_in_one_tab_and_counted_once(http, clothes, owner, statements):
+async def test_each_order_is_in_its_tabs_and_counted_once(http, clothes, owner, statements):
     async def transfer(*steps):
         return await after(clothes, await clothes.placed(method="bank_transfer"), *steps)
 
@@ -57,8 +57,9 @@ async def test_each_order_is_in_one_tab_and_counted_once(http, clothes, owner, s
 
     await transfer("cancel")
     cost_of_one = await cost_of_list()
+    on_credit = await transfer("collect-later", "ship", "deliver")
     tabs = {
-        "unpaid": [await transfer(), await with_proof(clothes)],
+        "unpaid": [await transfer(), await with_proof(clothes), on_credit],
         "to_send": [
             await clothes.paid(),
             await clothes.paid(amount=50_000),
@@ -67,7 +68,7 @@ async def test_each_order_is_in_one_tab_and_counted_once(http, clothes, owner, s
         ],
         "sent": [
             await after(clothes, await clothes.placed(method="cod"), "ship"),
-            await transfer("collect-later", "ship", "deliver"),
+            on_credit,
             await after(clothes, await clothes.paid(), "ship", "deliver"),
         ],
     }
@@ -76,7 +77,7 @@ async def test_each_order_is_in_one_tab_and_counted_once(http, clothes, owner, s
         page = await text_of(http, f"{ORDERS}?tab={tab}", owner)
         assert set(re.findall(r'<tr id="o([^"]+)"', page)) == {each["number"] for each in orders}
         assert re.findall(r'(?:tab=|console/)(\w+)"[^<]*<b class="count">(\d+)', page) == [
-            ("unpaid", "2"),
+            ("unpaid", "3"),
             ("packing", "4"),
         ]
     assert (await text_of(http, ORDERS, owner)).count('<tr id="o') == 10

@@ -41,6 +41,7 @@ async def test_a_sale_on_a_tab_is_handed_over_owed_and_silent(orders_api, owner,
     assert (await stock(orders_api), await receipts(gateway_db, shop)) == ((7, 0), [])
     balance = f"/console/customers/{orders_api.customer}/balance"
     assert "Rp198.000" in await text_of(orders_api.http, balance, owner)
+    assert sale["number"] in await text_of(orders_api.http, "/console/orders?tab=unpaid", owner)
 
 
 async def test_a_tab_needs_a_name_and_the_right_to_give_credit(

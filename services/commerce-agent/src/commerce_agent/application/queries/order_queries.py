@@ -27,7 +27,10 @@ class BadPeriod(Invalid):
 
 
 class OrderTab(StrEnum):
-    """The order list's groups, which do not overlap. Cash, COD and credit orders are to send."""
+    """The order list's groups. Cash, COD and credit orders are to send.
+
+    Only an order that has left on credit is in two: it is sent and unpaid.
+    """
 
     UNPAID = "unpaid"
     TO_SEND = "to_send"

@@ -71,8 +71,9 @@ ORDER_NUMBER_PART = re.compile(r"(?!.*\d{7})[A-Z0-9-]*[\d-][A-Z0-9-]*")
 _AMOUNT = re.compile(r"(?![0+]\d)\D*\d.*")
 _MAX_AMOUNT = 10**10
 """Looking for an amount reads all orders too, so phone numbers must not pass for one."""
+_LEFT_ON_CREDIT = HAS_LEFT & orders.c.is_on_credit
 _TABS = {
-    OrderTab.UNPAID: IS_CONFIRMED & ~HAS_LEFT & ~TO_SEND,
+    OrderTab.UNPAID: IS_CONFIRMED & or_(~HAS_LEFT & ~TO_SEND, _LEFT_ON_CREDIT),
     OrderTab.TO_SEND: TO_SEND,
     OrderTab.SENT: SENT,
 }
