@@ -11,9 +11,9 @@ class _ServiceTexts(NamedTuple):
     name: str
     effect: str
     meanwhile: str
-    """What to do about a cause that can pass by itself."""
+    """The advice for a temporary failure."""
     repair: str = ""
-    """What to do about one that cannot, if the owner can do it herself."""
+    """The advice for a lasting failure that the owner can repair herself."""
 
 
 class _Texts(NamedTuple):

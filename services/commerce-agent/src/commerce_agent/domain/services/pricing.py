@@ -51,7 +51,7 @@ class ChargeKind(StrEnum):
     UNIQUE_AMOUNT = "unique_amount"
     """A few rupiah that tell one bank transfer from another."""
     ROUNDING = "rounding"
-    """What makes a total payable in coins, or equal to a near amount. It can be negative."""
+    """A positive or negative adjustment to a total payable in coins, or to a near amount."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,7 +107,7 @@ class PriceTerms:
     round_to: int = 0
     """The total becomes the nearest multiple of this, but never zero."""
     near_rounding: int = 0
-    """What near amounts have added to the total. It is negative if the code was left out."""
+    """The total's adjustment for near amounts. It is negative if the code was left out."""
     deposit: DepositTerms = field(default_factory=DepositTerms)
     kept_discounts: tuple[KeptDiscount, ...] = ()
     """A replacement has these in place of a voucher and staff's discount."""

@@ -52,7 +52,7 @@ class Confidence(IntEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenOrder:
-    """What the search needs of an unpaid order before it loads any."""
+    """The fields of an unpaid order that the search compares before it loads any order."""
 
     id: OrderId
     payer_id: UUID | None
@@ -140,12 +140,12 @@ class Candidate:
 
     @property
     def unrecorded(self) -> int:
-        """What a courier has paid beyond the entries. Staff have to record that first."""
+        """The amount that a courier paid beyond the entries. Staff have to record it first."""
         return max(self.amount - self.expected.high, 0)
 
     @property
     def unrecorded_fee(self) -> int:
-        """What a courier has paid less than the entries say."""
+        """The amount by which a courier's payment falls short of the entries."""
         is_payout = any(entry.is_from_courier for entry in self.entries)
         return max(self.expected.low - self.amount, 0) if is_payout else 0
 

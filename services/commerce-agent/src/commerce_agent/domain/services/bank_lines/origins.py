@@ -23,7 +23,7 @@ _CLEARING: Final = re.compile(r"^KR OTOMATIS (?=(TANGGAL ?:\S+ )?(LLG|RTGS|SKN)\
 _TRANSFER: Final = re.compile(
     r"\b(TRSF|TRF|TRANSFER|BI-? ?FAST|SWITCHING|NBMB|LLG|RTGS|SKN|SETORAN)\b"
 )
-"""How banks begin the kinds of line that can carry a remark."""
+"""The banks' prefixes of lines that can carry a payer's remark."""
 _FROM_COMPANY: Final = re.compile(
     r"\b(PT|BITESHIP|MIDTRANS|XENDIT|CLODEO)\b|\bMENGANTAR$|\b(MID|QR|DDR|MDR) ?: ?\d"
     rf"|\b(DARI|DR|FROM|NBMB) [\d ]*({_ANY_MARK.pattern})"

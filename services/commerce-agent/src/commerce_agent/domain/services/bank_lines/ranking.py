@@ -1,4 +1,4 @@
-"""How likely each of a bank line's candidates is, and whether one of them is certain enough."""
+"""Rank a bank line's candidates, and decide whether one of them is certain enough."""
 
 from collections import defaultdict
 from collections.abc import Sequence

@@ -24,7 +24,7 @@ class Fit(Generic[T]):
 
     amount: int
     parts: Mapping[T, int]
-    """What each item asks for."""
+    """The amount due for each item."""
 
     @property
     def is_exact(self) -> bool:

@@ -1,4 +1,4 @@
-"""Which of a customer's debts a payment settles."""
+"""The allocation of a payment to a customer's debts."""
 
 from collections.abc import Iterable, Sequence
 

@@ -1,4 +1,4 @@
-"""What the bank shows of the money that a proof claims."""
+"""The bank lines that may match a payment proof."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

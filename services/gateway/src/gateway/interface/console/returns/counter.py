@@ -39,7 +39,7 @@ class CounterReturnForm(LinesForm, RefundWayForm):
     written_off: list[LineId] = Field(default=[], max_length=MAX_LINES)
     reason: ReturnReason = ReturnReason.OTHER
     payout: int | None = None
-    """What the sheet said that the customer gets back."""
+    """The refund that the sheet showed."""
 
     def counter_return(self, order: Order) -> CounterReturn:
         """Read the ticked lines. Raises `FieldError`."""

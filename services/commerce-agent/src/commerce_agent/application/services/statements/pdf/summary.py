@@ -1,4 +1,4 @@
-"""What a PDF says around its movements: the account, the period, the balances and the totals."""
+"""A PDF statement's summary: its account, period, balances and totals."""
 
 import re
 from collections.abc import Iterator, Sequence
