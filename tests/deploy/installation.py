@@ -14,7 +14,7 @@ from uuid import uuid4
 import yaml
 
 from tests.deploy.engine import Engine
-from tests.deploy.stand_ins import BUCKET_IMAGE
+from tests.deploy.stand_ins import BASE_IMAGE, BUCKET_IMAGE
 from tests.support.servers.compose import OURS, ROOT, read_env_file
 from tests.support.servers.ports import free_port
 from tests.support.waiting import until_sync
@@ -58,6 +58,7 @@ class Installation:
         """Build a version of the fake WAHA, and return the image's name."""
         name = f"{self.project}-waha:{version}"
         build = ["build", "--file=deploy/waha.Dockerfile", f"--tag={name}"]
+        build += [f"--build-arg=BASE_IMAGE={BASE_IMAGE}"]
         build += [f"--build-arg=HTTPX=httpx2=={package_version('httpx2')}"]
         self.docker(*build, f"--build-arg=STORE_VERSION={version}", ".", cwd=ROOT / "tests")
         return name

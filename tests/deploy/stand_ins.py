@@ -16,10 +16,10 @@ PREVIOUS_RELEASE = "9fb715cf"
 BUCKET_IMAGE = "chrislusf/seaweedfs:4.18"
 _SERVICES = load(dict.fromkeys(re.findall(r"\$\{(\w+):\?", TEXT), "secret"))["services"]
 PINNED = {name: _SERVICES[name]["image"] for name in ("postgres", "redis", "rabbitmq", "caddy")}
-[_BASE_IMAGE] = re.findall("ARG BASE_IMAGE=(.+)", (ROOT / "Dockerfile").read_text())
+[BASE_IMAGE] = re.findall("ARG BASE_IMAGE=(.+)", (ROOT / "Dockerfile").read_text())
 _TAGS = (
     *PINNED.items(),
-    ("python", _BASE_IMAGE),
+    ("python", BASE_IMAGE),
     ("node", "node:22-bookworm"),
     ("bucket", BUCKET_IMAGE),
 )

@@ -1,5 +1,6 @@
 # The fake WAHA. Like the real image it has curl, and runs as root. The context is tests/.
-FROM python:3.11-slim-bookworm AS packages
+ARG BASE_IMAGE
+FROM $BASE_IMAGE AS packages
 ARG HTTPX
 RUN python3 -m venv /venv && /venv/bin/pip install --target /packages "$HTTPX"
 
