@@ -246,13 +246,7 @@ def placed(context: AgentContext, order: Order) -> ToolOutcome:
     """Build the result of a yes: the order is confirmed, or waits for staff."""
     if order.awaits_approval:
         return _waiting_for_approval(context, order)
-    text = placed_text(
-        order,
-        context.language,
-        timezone=context.timezone,
-        now=context.now,
-        shop_address=context.shop_address,
-    )
+    text = placed_text(order, context.language, timezone=context.timezone, now=context.now)
     outcome = _outcome(
         context,
         {"confirmed": True, "order": order.number, **({"note": order.note} if order.note else {})},

@@ -149,8 +149,5 @@ async def _confirmation(
     instructions = None if proofs else current_instructions(tenant, order, payments, language, now)
     steps = instructions.steps if instructions else ""
     zone = tenant.timezone
-    address = tenant.profile.address
-    text = placed_text(
-        order, language, timezone=zone, now=now, steps=steps, proofs=proofs, shop_address=address
-    )
+    text = placed_text(order, language, timezone=zone, now=now, steps=steps, proofs=proofs)
     return text, instructions
