@@ -126,7 +126,8 @@ async def test_an_automatic_ticket_shows_unless_it_repeats_other_work(
     assert (await http.post("/v1/crm/tickets", json=ticket, headers=bearer(stall))).is_success
 
     async def signs(opened_by):
-        change = "UPDATE tickets SET opened_by = $2 WHERE tenant_id = $1"
+        change = """UPDATE tickets SET opened_by = $2, system_text = '{"code": "x", "values": {}}'
+                    WHERE tenant_id = $1"""
         await gateway_db.execute(change, shop.id, opened_by)
         return {
             "/console/tickets" in await text_of(http, "/console/products", stall),

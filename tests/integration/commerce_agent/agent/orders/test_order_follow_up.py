@@ -63,6 +63,22 @@ async def test_the_order_is_announced_once_however_the_turn_ends(chat, answers, 
     assert len(await announcements(chat.chat_env)) == 1
 
 
+@pytest.mark.parametrize("is_reply_dropped", [False, True])
+async def test_a_pick_up_is_confirmed_with_the_shops_address(chat, is_reply_dropped):
+    env = chat.chat_env
+    await env.db.execute("""UPDATE tenants SET profile = '{"address": "Jl. Kenari 7"}'""")
+    await chat.recap()
+
+    await env.hears("ya")
+    await env.drain()
+    if is_reply_dropped:
+        await env.people.take_over(env.tenant, await env.conversation_id(), actor="Ani")
+        await env.claim_send(await env.db.fetchval("SELECT id FROM sends WHERE state = 'pending'"))
+
+    [confirmation] = await announcements(env)
+    assert "Diambil di toko: Jl. Kenari 7" in confirmation
+
+
 async def test_a_basket_has_no_payment_status(chat):
     await chat.recap()
 

@@ -106,6 +106,7 @@ class AgentContext:
     """Read with the turn, so that tools need no lookup for other customers."""
     has_phone: bool = True
     """False for a customer whose number WhatsApp does not tell, as with a username."""
+    shop_address: str = ""
     storefront_url: str = ""
     """The address of the public catalogue, while it is on."""
     blocks: tuple[Block, ...] = ()

@@ -246,7 +246,13 @@ def placed(context: AgentContext, order: Order) -> ToolOutcome:
     """Build the result of a yes: the order is confirmed, or waits for staff."""
     if order.awaits_approval:
         return _waiting_for_approval(context, order)
-    text = placed_text(order, context.language, timezone=context.timezone, now=context.now)
+    text = placed_text(
+        order,
+        context.language,
+        timezone=context.timezone,
+        now=context.now,
+        shop_address=context.shop_address,
+    )
     outcome = _outcome(
         context,
         {"confirmed": True, "order": order.number, **({"note": order.note} if order.note else {})},

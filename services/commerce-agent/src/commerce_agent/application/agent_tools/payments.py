@@ -403,9 +403,15 @@ def _instructions(context: AgentContext, order: Order) -> PaymentInstructions | 
 def _confirmation(
     context: AgentContext, order: Order, steps: str = "", *, proofs: Sequence[Proof] = ()
 ) -> str:
-    zone = context.timezone
-    language = context.language
-    return placed_text(order, language, timezone=zone, now=context.now, steps=steps, proofs=proofs)
+    return placed_text(
+        order,
+        context.language,
+        timezone=context.timezone,
+        now=context.now,
+        steps=steps,
+        proofs=proofs,
+        shop_address=context.shop_address,
+    )
 
 
 def _checking_text(

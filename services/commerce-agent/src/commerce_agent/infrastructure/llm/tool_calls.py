@@ -304,6 +304,7 @@ class ToolCalls:
             has_image=self._sees_images and bool(images_in_view(turn.history, incoming)),
             has_price_list=turn.customer.has_price_list,
             has_phone=turn.customer.has_phone,
+            shop_address=turn.shop.address,
             storefront_url=turn.shop.storefront_url,
             ask_consent=self._ask_consent,
             ask_cancellation=self._ask_cancellation,

@@ -8,14 +8,13 @@ from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.services.tickets.ticket_service import AI
-from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from commerce_agent.domain.value_objects.tenants.role import PRESETS_WITHOUT_CHATS
+from commerce_agent.infrastructure.persistence.work.kinds.tickets import IS_AUTOMATIC
 from gateway.domain.value_objects.features import Feature, ShopFacts
 from shared.kernel.ids import TenantId
 from shared.persistence.metadata import sql_list
 
-_AUTOMATIC_OPENERS: Final = (AI, PLATFORM, "orders", "payments", "returns", "shipping")
 _LATEST_ORDERS: Final = (
     "(SELECT tenant_id, delivery FROM orders WHERE tenant_id = t.id ORDER BY id DESC LIMIT 200)"
 )
@@ -38,7 +37,7 @@ _IS_USED: Final = {
     Feature.PROPOSALS: _has("proposals"),
     Feature.RETURNS: _has("returns"),
     Feature.RETURN_POLICY: f"NOT t.return_policy <@ '{json.dumps(asdict(ReturnPolicy()))}'",
-    Feature.TICKETS: _has("tickets", f"r.opened_by NOT IN ({sql_list(_AUTOMATIC_OPENERS)})"),
+    Feature.TICKETS: _has("tickets", f"NOT {IS_AUTOMATIC}"),
     Feature.VOUCHERS: _has("vouchers"),
 }
 _MEMBERS: Final = "SELECT count(*) FROM memberships m WHERE m.tenant_id = t.id AND m.active"

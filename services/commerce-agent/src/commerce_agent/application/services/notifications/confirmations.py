@@ -149,5 +149,8 @@ async def _confirmation(
     instructions = None if proofs else current_instructions(tenant, order, payments, language, now)
     steps = instructions.steps if instructions else ""
     zone = tenant.timezone
-    text = placed_text(order, language, timezone=zone, now=now, steps=steps, proofs=proofs)
+    address = tenant.profile.address
+    text = placed_text(
+        order, language, timezone=zone, now=now, steps=steps, proofs=proofs, shop_address=address
+    )
     return text, instructions

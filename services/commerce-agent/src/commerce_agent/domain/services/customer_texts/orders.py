@@ -289,6 +289,7 @@ def placed_text(
     now: datetime,
     steps: str = "",
     proofs: Sequence[Proof] = (),
+    shop_address: str = "",
 ) -> str:
     """Format an order confirmation: number, total, deadline and, with ``steps``, how to pay.
 
@@ -304,6 +305,8 @@ def placed_text(
         *ready_lines(order, language),
         *(detail_lines(order.delivery, language) if order.delivery else ()),
     ]
+    if shop_address and order.is_pick_up and order.is_in_shop:
+        lines.append(f"{words['pick_up']}: {shop_address}")
     if order.note:
         lines.append(words["note"].format(note=order.note))
     if is_checking:

@@ -51,7 +51,8 @@ _IS_OTHER_WORK: Final = or_(
     has_cause("correction_requested", "rest_overdue"),
     has_cause("proof_unchecked", "proof_unmatched", "proof_sold_out"),
 )
-_IS_AUTOMATIC: Final = tickets.c.opened_by.in_((AI, PLATFORM)) | tickets.c.system_text.is_not(None)
+IS_AUTOMATIC: Final = f"(opened_by IN ('{AI}', '{PLATFORM}') OR system_text IS NOT NULL)"
+"""A ticket that no person opened."""
 
 TICKETS: Final = WorkKind(
     name="tickets",
@@ -66,7 +67,7 @@ TICKETS: Final = WorkKind(
             # The health problem, or the hand-over of the chat, has the alert.
             (tickets.c.source_key.startswith(MODEL_TICKET), Alerts.NONE.sql),
             (tickets.c.system_text["code"].astext == "no_way_to_pay", Alerts.OVERDUE.sql),
-            (_IS_AUTOMATIC, Alerts.OPENED_AND_OVERDUE.sql),
+            (sql(IS_AUTOMATIC), Alerts.OPENED_AND_OVERDUE.sql),
             else_=Alerts.OVERDUE.sql,
         ),
         number=func.concat("#", tickets.c.number),
