@@ -12,7 +12,7 @@ from shared.kernel.demo import COFFEE_SHOP
 from tests.support.browser import looking
 from tests.support.console import page_problems, sign_in
 
-_PHONE = {"viewport": {"width": 390, "height": 844}, "device_scale_factor": 2, "has_touch": True}
+_PHONE = {"viewport": {"width": 412, "height": 915}, "device_scale_factor": 2, "has_touch": True}
 
 
 async def _photograph(page, file):
