@@ -4,7 +4,7 @@ import pytest
 from playwright.async_api import expect
 
 from tests.support.browser import open_browser
-from tests.support.console import page_problems
+from tests.support.console import PHONE, page_problems
 from tests.support.fakes.fake_waha import FakeWaha, Status
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.served import served
@@ -21,7 +21,7 @@ async def test_one_tap_replaces_an_expired_code(gateway_db, owner, tmp_path):
         session = waha.sessions["default"]
         session.status = "SCAN_QR_CODE"
         session.linked = False
-        context = await browser.new_context(locale="en", service_workers="block")
+        context = await browser.new_context(locale="en", service_workers="block", viewport=PHONE)
         cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
         await context.add_cookies([cookie])
         added = await context.request.post(
@@ -31,10 +31,16 @@ async def test_one_tap_replaces_an_expired_code(gateway_db, owner, tmp_path):
         )
         page = await context.new_page()
         await page.goto(url + added.headers["hx-redirect"])
-        await page.get_by_label("The shop's WhatsApp number").fill("0812 3456 7890")
+        use_code = page.get_by_role("link", name="Only have this phone? Use a code")
+        await expect(use_code).to_be_in_viewport()
+        await use_code.click()
+        number = page.get_by_label("The shop's WhatsApp number")
+        await expect(number).to_be_in_viewport()
+        await number.fill("0812 3456 7890")
         await page.get_by_role("button", name="Get a pairing code").click()
         code = page.locator("#code code")
         await expect(code).to_have_text("ABCD-ABCD")
+        await expect(code).to_be_in_viewport()
 
         await gateway_db.execute("UPDATE channels SET state = 'scan_qr_code' WHERE kind = 'waha'")
         session.status = "FAILED"
