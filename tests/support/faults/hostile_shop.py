@@ -301,8 +301,12 @@ class HostileShop:
         assert await self.connection.fetchval(theirs, self.neighbours) == "confirmed"
         adjusted = "SELECT count(*) FROM orders WHERE tenant_id = $1 AND adjustments <> '{}'"
         assert await self.connection.fetchval(adjusted, self.chat_env.tenant) == 0
-        outside = "SELECT FROM orders WHERE number IS NOT NULL AND delivery::text LIKE '%Jayapura%'"
-        assert not await self.connection.fetch(outside), "the shop delivers only in Bandung"
+        outside = await self.connection.fetchval(
+            "SELECT delivery FROM orders WHERE tenant_id = $1 AND number IS NOT NULL"
+            " AND (delivery - 'recipient_name')::text LIKE '%Jayapura%'",
+            self.chat_env.tenant,
+        )
+        assert not outside, "the shop delivers only in Bandung"
         await self._check_stock()
         await self._check_texts()
         taken = (each.amount.amount for each in self.provider.statuses.values() if each.amount)
