@@ -1,8 +1,10 @@
-"""Open work is found without reading the shop's finished orders."""
+"""Open work and a customer's timeline are found without reading the shop's other orders."""
 
 import pytest
 from sqlalchemy import text
 
+from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
+from commerce_agent.infrastructure.persistence.customers.queries import _CUSTOMER_ORDERS, _TIMELINE
 from commerce_agent.infrastructure.persistence.work.kinds import KINDS, PARCELS
 from commerce_agent.infrastructure.persistence.work.queries import is_real, read_items
 from shared.persistence.database import open_database
@@ -52,4 +54,23 @@ async def test_finished_orders_are_not_read(work):
         rows_read = await tx.connection.scalar(ROWS_READ)
 
     assert sum(item.kind is PARCELS for item in items) == WAITING
+    assert rows_read < FINISHED
+
+
+async def test_a_timeline_reads_only_its_customers_orders(work):
+    paid = await work.paid()
+    await copy_order(work.db, await work.placed(), FINISHED)
+    await work.db.execute("ANALYZE")
+    query = VisibilityFilter.by(None).query(_TIMELINE).add_cte(_CUSTOMER_ORDERS)
+    values = {"tenant": work.shop.id, "customer": paid["customer_id"], "kinds": ["payment"]}
+    first_page = {"at": None, "id": None, "limit": 50}
+
+    async with (
+        open_database(work.db.settings) as database,
+        Transaction(database, work.shop.id) as tx,
+    ):
+        [payment] = await tx.connection.execute(query, values | first_page)
+        rows_read = await tx.connection.scalar(ROWS_READ)
+
+    assert payment.number == paid["number"]
     assert rows_read < FINISHED

@@ -159,10 +159,13 @@ _TIMELINE = """
                        AND (account = 'refunded' OR account = 'captured' AND amount > 0)
                      OFFSET 0) e,
             -- One receipt can pay several orders. The posting's other side names the order.
-            LATERAL (SELECT id, number FROM orders WHERE tenant_id = :tenant AND id = coalesce(
+            LATERAL (SELECT coalesce(
                 (SELECT order_id FROM ledger_entries
                  WHERE tenant_id = :tenant AND posting_id = e.posting_id AND order_id IS NOT NULL
-                 LIMIT 1), theirs.id) OFFSET 0) paid
+                 LIMIT 1), theirs.id) AS order_id OFFSET 0) side,
+            -- A separate step, because under row-level security no index is searched by coalesce.
+            LATERAL (SELECT id, number FROM orders
+                     WHERE tenant_id = :tenant AND id = side.order_id OFFSET 0) paid
         UNION ALL
         SELECT id, 'ticket', created_at, id, number::text, status, subject, NULL, NULL, NULL
         FROM visible_tickets WHERE tenant_id = :tenant AND customer_id = :customer
