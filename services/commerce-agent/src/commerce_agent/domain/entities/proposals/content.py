@@ -21,6 +21,17 @@ class ProposalKind(StrEnum):
     REPLY = "reply"
 
 
+class PaymentBasis(StrEnum):
+    """The words that a proposed payment rests on."""
+
+    STAFF = "staff"
+    """Staff said that they have the money."""
+    ANSWERED = "answered"
+    """The customer claimed it, and staff answered without saying that it came."""
+    CUSTOMER = "customer"
+    """Only the customer claimed it."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProposedLine:
     """A variant or, without ids, an item that the catalogue lacks."""
@@ -69,24 +80,38 @@ class ProposedOrder:
     """Set if code copied the basket after a yes. It holds only while the basket is the same."""
     is_sample: bool = False
     """True if it came with the demo's data, so that it says nothing about a model."""
+    claimed: "ProposedOrder | None" = None
+    """The same sale with a lower price or credit that only the customer claims. Staff are asked."""
+    is_called_off: bool = False
+    """True if only the customer has called it off. Staff are asked."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProposedPayment:
-    """Money that staff said they have received."""
+    """Money of the chat's customer that came, or may have come."""
 
     kind: ClassVar = ProposalKind.PAYMENT
 
-    order_id: OrderId
-    """A recorded order, or the id of a proposed one."""
+    order_id: OrderId | None
+    """The recorded or proposed order that it pays first. ``None`` if the chat shows none."""
     amount: Money | None
-    """``None`` for all that the order lacks."""
+    """The amount that was said. ``None`` if the chat names none, for all that is due."""
     method: ManualMethod | None
     """``None`` if the chat does not say, so that staff are asked."""
     paid_at: datetime
-    """The time of the message in which staff acknowledged it."""
+    """The time of the message in which staff acknowledged it, or else the customer claimed it."""
     paid_before: Money
     """The money recorded for the order when the chat was read."""
+    basis: PaymentBasis = PaymentBasis.STAFF
+    note: str = ""
+    """What the chat says it is for, if that is no known order."""
+    is_called_off: bool = False
+    """True if only the customer has taken it back. Staff are asked."""
+
+    @property
+    def is_question(self) -> bool:
+        """True if staff have to say whether the money came."""
+        return self.basis is not PaymentBasis.STAFF or self.is_called_off
 
 
 @dataclass(frozen=True, slots=True)
