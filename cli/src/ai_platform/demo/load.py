@@ -118,7 +118,7 @@ class DemoLoader:
         login: bool,
         first: DemoCredentials | None = None,
     ) -> DemoCredentials:
-        """Create the shop and whatever data it lacks.
+        """Create the shop, and its sample data unless an earlier load was completed.
 
         With ``login`` it gets an API key and an owner. Without it, the credentials in ``known`` are
         invalidated. A shop with a WhatsApp number gets no sample data, because real customers
@@ -134,14 +134,15 @@ class DemoLoader:
         channel = await self._channel(tenant_id)
         await self.payment_accounts.ensure_sandbox(tenant_id)
         await MediaFolder(self.media).put(QRIS_IMAGE, draw_code("QRIS (demo)"))
-        if all(each.kind is ChannelKind.SIMULATOR for each in await self.channels.list(tenant_id)):
+        # `known` is saved after a complete load; from then on the shop's data is the owner's
+        is_first_load = known is None or known.tenant_id != str(tenant_id)
+        channels = await self.channels.list(tenant_id)
+        if is_first_load and all(each.kind is ChannelKind.SIMULATOR for each in channels):
             drafts = map(draft_of, shop.products)
             await self.products.create_many(tenant_id, drafts, on_existing="skip")
             await self.synonyms.put(tenant_id, shop.synonyms)
             await self._customers(shop)
-            # `known` is saved after a complete load; from then on the terms are the owner's
-            if known is None or known.tenant_id != str(tenant_id):
-                await self._terms(tenant_id, shop)
+            await self._terms(tenant_id, shop)
         api_key = await self._api_key(tenant_id, known.api_key if known else None, login=login)
         email = first.email if first else f"demo@{shop.slug}.example"
         password = await self._owner(
