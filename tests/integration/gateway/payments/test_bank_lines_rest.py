@@ -30,6 +30,23 @@ async def listed(api, query=""):
     return (await api.must("GET", f"/bank-lines{query}"))["data"]
 
 
+@pytest.mark.parametrize(
+    ("short_by", "is_suggested"), [(500, True), (999, True), (1_000, False), (-500, False)]
+)
+async def test_an_order_is_suggested_for_a_line_that_is_a_little_short(api, short_by, is_suggested):
+    await api.must("PUT", "/payment-methods", METHODS | {"unique_amount": False})
+    order = await api.confirmed()
+    cancelled = await api.confirmed()
+    await api.must("POST", f"/orders/{cancelled['id']}/cancel", {})
+    body = {"lines": [a_line(order["total"]["amount"] - short_by)]}
+
+    [line] = (await api.must("POST", "/bank-lines", body))["lines"]
+
+    found = [(e["order_id"], e["due"], e["is_exact"]) for e in line["suggestions"]["orders"]]
+    assert found == ([(order["id"], order["total"], False)] if is_suggested else [])
+    assert not line["is_explained"]
+
+
 async def test_a_line_pays_its_order_once_and_can_be_undone_and_applied(api):
     order = await api.confirmed()
     body = {"lines": [a_line(order["total"])]}

@@ -202,7 +202,7 @@ class SuggestedOrder(ResponseBody):
     number: str
     status: OrderStatus
     due: MoneyAmount
-    is_exact: bool = Field(description="False if the line lacks the order's unique code.")
+    is_exact: bool = Field(description="False if it is a little short, as without the code.")
 
 
 class SuggestedEntry(ResponseBody):

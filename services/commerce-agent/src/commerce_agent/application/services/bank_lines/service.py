@@ -24,7 +24,7 @@ from commerce_agent.application.services.bank_lines.matcher import (
     preview_payments,
 )
 from commerce_agent.application.services.bank_lines.readings import account_of, store_reading
-from commerce_agent.application.services.bank_lines.suggestions import Suggestions
+from commerce_agent.application.services.bank_lines.suggestions import Suggestions, find_suggestions
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions
 from commerce_agent.application.services.payments.corrections import (
@@ -145,8 +145,8 @@ class BankLineService:
     async def suggestions(
         self, tenant_id: TenantId, lines: Sequence[BankLine]
     ) -> dict[UUID, Suggestions]:
-        found = await self.candidates(tenant_id, lines)
-        return {line_id: Suggestions.of(candidates) for line_id, candidates in found.items()}
+        async with self.uow(tenant_id) as uow:
+            return await find_suggestions(uow, lines)
 
     async def lines_for_orders(
         self, tenant_id: TenantId, order_ids: Collection[OrderId], *, if_certain: bool = False
