@@ -34,6 +34,22 @@ async def test_a_closing_message_is_dealt_with_without_a_reply(chat):
     await Auditor(env.db).assert_clean()
 
 
+async def test_an_event_names_the_messages_that_get_no_reply(chat):
+    env = chat.chat_env
+    await chat.say("halo kak", REPLY)
+    chat.model.verdicts(AGREED)
+
+    await chat.say("ok makasih", asks(SILENT))
+
+    [event] = await env.db.fetch(
+        "SELECT body ->> 'turn_id', body ->> 'message_ids' FROM domain_events"
+        " WHERE name = 'conversation.stayed_silent'"
+    )
+    turn_id = await env.db.fetchval("SELECT id FROM turns WHERE outcome = 'silent'")
+    message_id = await env.db.fetchval("SELECT id FROM messages WHERE body = 'ok makasih'")
+    assert tuple(event) == (str(turn_id), f'["{message_id}"]')
+
+
 @pytest.mark.parametrize("verdict", ['{"silence": "no"}', '{"silence": "unsure"}', "no verdict"])
 async def test_without_the_checking_models_yes_the_agent_answers(chat, verdict):
     await chat.say("halo", "Mau saya carikan kopi?")

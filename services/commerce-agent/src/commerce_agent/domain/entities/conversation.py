@@ -1,8 +1,10 @@
 """Conversation entity: ownership, unanswered messages and failure state of one chat."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Final, TypedDict
+from uuid import UUID
 
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.events.conversation_events import (
@@ -16,6 +18,7 @@ from commerce_agent.domain.events.conversation_events import (
     ConversationReplied,
     ConversationReturned,
     ConversationTakenOver,
+    StayedSilent,
 )
 from commerce_agent.domain.value_objects.conversation_state import (
     ConversationState,
@@ -470,6 +473,13 @@ class Conversation(Aggregate):
                 lease_epoch=lease_epoch,
                 fence=self.lease_epoch,
             )
+        )
+
+    def stay_silent(self, *, turn_id: TurnId, message_ids: Iterable[UUID], at: datetime) -> None:
+        """Record that a turn leaves these messages without a reply, and end any incident."""
+        self.end_incident()
+        self._record(
+            StayedSilent(**self._event_fields(at), turn_id=turn_id, message_ids=tuple(message_ids))
         )
 
     def enter_state(self, state: ConversationState) -> None:

@@ -55,6 +55,16 @@ class ConversationReplied(ConversationEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class StayedSilent(ConversationEvent):
+    """The AI ended a turn without a reply, because these messages need none."""
+
+    name: ClassVar[str] = "conversation.stayed_silent"
+
+    turn_id: UUID
+    message_ids: tuple[UUID, ...]
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class StaffReplied(ConversationEvent):
     """A staff member replied through the platform."""
 

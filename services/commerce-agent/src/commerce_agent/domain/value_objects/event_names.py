@@ -12,7 +12,8 @@ EVENTS: Final = frozenset(
         "channel": "added secret_rotated state_changed updated",
         "conversation": "answer_delayed assigned attention_needed handed_over joined labelled left"
         " merged message_changed message_received moved note_written paused replied returned"
-        " assisted follow_up_changed rated send_progressed staff_replied taken_over unlabelled",
+        " assisted follow_up_changed rated send_progressed staff_replied taken_over unlabelled"
+        " stayed_silent",
         "customer": "created forgotten opted_in opted_out proof_unmatched updated",
         "job": "cancelled completed created failed retrying",
         "member": "added changed",

@@ -101,7 +101,9 @@ async def commit_silence(
         summary=silence.reason,
     )
     await _schedule_next_turn(uow, conversation, dismissed)
-    conversation.end_incident()
+    conversation.stay_silent(
+        turn_id=context.turn_id, message_ids=context.read, at=commit_context.now
+    )
     uow.tx.finish_with_commit(claim)
     await uow.commit()
     return True
