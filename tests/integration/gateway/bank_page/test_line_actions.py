@@ -19,7 +19,7 @@ async def test_a_suggested_order_is_paid_with_one_tap_and_undone(bank):
     line = await bank.reports(112_000)
     assert order["number"] in await bank.suggestion(line)
 
-    await bank.does(line, f"pay/{order['id']}")
+    await bank.does(line, f"accept?candidate={order['id']}")
     assert await bank.state(order) == ("paid", 112_000, 0)
     assert order["number"] in await bank.page("?show=all")
 

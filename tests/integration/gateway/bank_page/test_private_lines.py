@@ -92,7 +92,7 @@ async def test_a_credit_returns_for_a_new_order_but_not_for_a_rejected_one(bank)
     assert await listed(bank, "/returned") == {line}
     assert await offered(bank) == set()
 
-    await bank.does(line, f"pay/{order['id']}")
+    await bank.does(line, f"accept?candidate={order['id']}")
     await bank.does(line, "undo")
     assert await listed(bank, "?is_private=true") == set()
 

@@ -147,16 +147,6 @@ async def accept_candidate(
     return done(_("The line is linked."), undo=_undo(line))
 
 
-@router.post("/pay/{order_id:uuid}")
-async def pay_suggested_order(
-    view: CurrentView, line: Line, order_id: OrderId, lines: Lines
-) -> Response:
-    await lines.pay_orders(
-        view.tenant_id, line.id, {order_id: None}, actor=view.caller.name, accept_near=True
-    )
-    return done(_("The payment is recorded."), undo=_undo(line))
-
-
 @router.post("/payout-fee")
 async def add_payout_fee(
     view: CurrentView,
