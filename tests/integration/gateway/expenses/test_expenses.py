@@ -246,6 +246,37 @@ async def test_a_payout_asks_whether_its_fee_has_the_booked_shipping(store, is_i
     assert await totals(store) == (0, 24_400, -24_400)
 
 
+@pytest.mark.parametrize(
+    ("fee", "is_included", "expenses"),
+    [
+        (27_400, None, 27_400),
+        (27_400, False, 51_800),
+        (3_000, None, 27_400),
+        (20_000, True, 24_400),
+    ],
+)
+async def test_a_remittance_on_its_order_counts_booked_shipping_once(
+    store, fee, is_included, expenses
+):
+    order = await store.placed(method="cod")
+    await store.move(await store.book(order), "delivered")  # 24_400 is booked
+    url = f"/orders/{order['id']}"
+    body = {"method": "bank_transfer", "amount": order["total"]["amount"] - fee, "fee": fee}
+    if is_included is not None:
+        body["fee_includes_shipping"] = is_included
+
+    for _ in range(2):
+        payment = await store.must("POST", f"{url}/record-payment", body)
+        await store.must("POST", f"/payments/{payment['id']}/correct", {"method": "cash"})
+        assert (await totals(store))[1] == expenses
+        accounts = (await store.must("GET", "/money-accounts"))["data"]
+        held = sum(account["balance"]["amount"] for account in accounts)
+        assert held == order["total"]["amount"] - expenses
+
+        await store.must("POST", f"{url}/reverse-payment", {"reason": "salah"})
+        assert await totals(store) == (0, 24_400, -24_400)
+
+
 async def test_withheld_shipping_counts_once_from_the_orders_page(store, http, owner):
     order = await store.placed(method="cod")
     await store.move(await store.book(order), "delivered")

@@ -19,6 +19,10 @@ _NEAR = (
     "Let anything from what is due without its unique code up to the next Rp1.000 settle it. The"
     " difference becomes a `rounding` charge. Cash is not rounded up."
 )
+_SHIPPING = (
+    "Whether a courier's `fee` includes the charges of the COD parcels' bookings, which then count"
+    " once. By default, it does if it is at least as much as they are."
+)
 _UNAPPLIED = "Pay nothing with it: it is the customer's until it is refunded or applied."
 _HONOUR = "Pay an expired order although its voucher has been used up since."
 
@@ -35,6 +39,7 @@ class _Receipt(RequestBody):
     fee: AmountInput | None = Field(
         default=None, description="What a courier or a bank kept. It counts as paid."
     )
+    fee_includes_shipping: bool | None = Field(default=None, description=_SHIPPING)
     paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
     paid_into: str | None = Field(
         default=None,
@@ -50,6 +55,7 @@ class _Receipt(RequestBody):
             allow_partial=self.allow_partial,
             accept_near=self.accept_near,
             fee=self.fee.money() if self.fee else None,
+            fee_includes_shipping=self.fee_includes_shipping,
             paid_at=self.paid_at,
             paid_into=self.paid_into,
             honour_voucher=self.honour_voucher,

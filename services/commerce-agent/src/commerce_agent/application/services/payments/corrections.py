@@ -17,6 +17,7 @@ from commerce_agent.application.services.payments.applications import (
     withdraw_from_orders,
 )
 from commerce_agent.application.services.payments.cod.advances import advance_to
+from commerce_agent.application.services.payments.cod.kept_shipping import restore_kept_shipping
 from commerce_agent.application.services.payments.escalations import (
     escalate_unapplied,
     resolve_unapplied,
@@ -131,6 +132,7 @@ async def reverse_receipt(
         await note_kept_fees(uow, order)
         borne = payment.borne_fees.get(order.id, 0)
         order.drop_fee(payment.kept_fees.get(order.id, 0) + borne, borne=borne, at=at)
+        await restore_kept_shipping(uow, order)
     gross = Counter(payment.gross_applied)
     remittance = trace_remittance(payment, orders)
     await _void(uow, payment, reason=reason, actor=actor, at=at)

@@ -15,6 +15,7 @@ from commerce_agent.application.services.payments.booking import (
     require_payable,
     revive_expired,
 )
+from commerce_agent.application.services.payments.cod.kept_shipping import offset_kept_shipping
 from commerce_agent.application.services.payments.corrections import (
     correct_receipt,
     find_reversible,
@@ -102,7 +103,11 @@ class ManualPaymentService:
         async with self.uow(tenant_id) as uow:
             orders = await lock_orders(uow, claims)
             wanted = [(orders[order_id], claim) for order_id, claim in claims.items()]
+            parcels = [order.id for order in orders.values() if order.awaits_payout]
             payments = await book_receipts(uow, wanted, method, amount, actor, options, self.rng)
+            if fee := options.get("fee"):
+                is_included = options.get("fee_includes_shipping")
+                await offset_kept_shipping(uow, parcels, fee.amount, is_included=is_included)
             await uow.commit()
         await self.close_links(tenant_id, claims)
         return payments

@@ -44,7 +44,7 @@ async def record_payment(
     unless the bank has a second line of it.
 
     For a COD parcel, more than its courier still holds returns 422 `payout_too_high`. Use
-    `…/courier-payouts` if a payout has left money over, or if a fee includes booked shipping.
+    `…/courier-payouts` if a payout has left money over.
     """
     if not body.method.is_taken_at_counter or body.paid_into or body.fee or body.honour_voucher:
         caller.require(Scope.PAYMENTS_RECORD)
