@@ -91,6 +91,7 @@ SYNONYMS = 20
 STOCK_NOTE = 200
 FIRST_PRODUCTS = 48  # that the owner puts at the top of the public catalogue
 RECEIVED_ITEMS = 200
+DIRECTION_WORDS = 30  # in a statement's type column
 IMPORT_COLUMNS = 100
 LIST_TEXT = 150_000  # of a price list that is pasted, or that a model reads
 LIST_LINES = 3000

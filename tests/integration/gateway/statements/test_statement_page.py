@@ -51,9 +51,44 @@ async def test_a_refusal_names_the_row_in_indonesian(http, api, owner):
 
 
 async def test_a_file_without_signs_asks_whether_all_is_money_in(http, api, owner):
-    text = "Tanggal,Deskripsi,Tipe,Nominal\n03/11/2026,Kopi,Pembayaran,Rp52.500"
+    text = "Tanggal,Deskripsi,Ref,Nominal\n03/11/2026,Kopi,TRX123,Rp52.500"
 
     assert "Import all as money in" in (await send(http, owner, text, account=NUMBER)).text
+
+
+def wallet(received="Terima Uang", *, has_balances=False):
+    lines = [
+        ("Tanggal,Deskripsi,Status,Tipe,Nominal", "Saldo"),
+        (f"03/11/2026,Sari,Berhasil,{received},Rp90.000", "Rp190.000"),
+        ("04/11/2026,Kopi,Berhasil,Kirim Uang,Rp52.500", "Rp137.500"),
+        ("05/11/2026,Gula,Berhasil,KIRIM  UANG,Rp7.500", "Rp130.000"),
+    ]
+    return "\n".join(",".join(cells if has_balances else cells[:1]) for cells in lines)
+
+
+async def amounts(api):
+    lines = (await api.must("GET", "/bank-lines"))["data"]
+    return sorted(line["amount"]["amount"] for line in lines)
+
+
+async def test_a_program_explains_the_words_of_a_type_column(http, api):
+    def upload(text, **query):
+        url = f"{api.base}/bank-lines/import"
+        return http.post(
+            url, content=text, params={"account_number": NUMBER, **query}, headers=api.key
+        )
+
+    assumed = (await upload(wallet(), dry_run=True)).json()
+    assert "money_in_assumed" in [warning["code"] for warning in assumed["warnings"]]
+    assert (await upload(wallet(), direction="Kirim Uang")).json()["code"] == "bad_import_option"
+    partly = (await upload(wallet(), direction="kirim uang=out")).json()
+    assert (partly["code"], partly["data"]["unknown_directions"]) == (
+        "bad_statement",
+        ["Terima Uang"],
+    )
+
+    await upload(wallet(), direction=["kirim uang=out", "Terima Uang=in"])
+    assert await amounts(api) == [-52_500, -7_500, 90_000]
 
 
 @pytest.fixture
@@ -114,3 +149,29 @@ async def test_another_banks_columns_and_account_are_chosen_on_a_phone(page, api
 
     await expect(page.get_by_text("The import has finished.")).to_be_visible()
     assert await count_lines(api) == 6
+
+
+@pytest.mark.browser
+@pytest.mark.parametrize(
+    ("text", "meanings"),
+    [
+        (wallet(), {"Kirim Uang": "Money out", "Terima Uang": "Money in"}),
+        (wallet(has_balances=True), {"Kirim Uang": "Money out", "Terima Uang": "Money in"}),
+        (wallet("Uang Masuk"), {"Kirim Uang": "Money out"}),
+    ],
+    ids=["no word is known", "with balances", "one word is known"],
+)
+async def test_the_words_of_a_type_column_are_asked_on_a_phone(page, api, text, meanings):
+    await page.locator("[name=account]").select_option(NUMBER)
+    await check(page, text.encode())
+    await expect(page.get_by_text("What do the words in the column “Tipe” mean?")).to_be_visible()
+    await expect(page.get_by_role("button", name="Import")).to_have_count(0)
+    await expect(page.get_by_role("radio", name="Money in")).to_have_count(len(meanings))
+
+    for word, meaning in meanings.items():
+        await page.get_by_role("group", name=word).get_by_label(meaning).check()
+    await press(page, "Check again")
+    await press(page, "Import")
+
+    await expect(page.get_by_text("The import has finished.")).to_be_visible()
+    assert await amounts(api) == [-52_500, -7_500, 90_000]

@@ -73,6 +73,10 @@ class ImportOptions:
     count new variants that have no stock figure."""
     counts_stock: bool | None = None
     """With suggestions, the owner's answer to "Do you count stock?" for this file."""
+    directions: Mapping[str, int] = field(default_factory=dict)
+    """For a statement: 1 for each word of its type column that means money in, -1 for out."""
+    asks_directions: bool = False
+    """Refuse a statement without signs if a column has words that may give them."""
 
 
 PRESELECTED: Final = ImportOptions(accepts_suggestions=True)

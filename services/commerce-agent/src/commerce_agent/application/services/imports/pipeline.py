@@ -106,7 +106,7 @@ def _read_rows(
 ) -> tuple[Rows | Entries, Iterable[SheetRow]]:
     """Return what knows the table's columns, and the rows that it holds."""
     if request.kind is ListKind.STATEMENT:
-        entries = Entries(table, header, request.currency, warnings)
+        entries = Entries(table, header, request, warnings)
         return entries, read_statement(entries, header, request, warnings)
     if above := list(takewhile(lambda record: record.number < header.row, table.records())):
         numbers = (record.number for record in above)

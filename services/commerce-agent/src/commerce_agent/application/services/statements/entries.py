@@ -9,12 +9,12 @@ from typing import Final
 
 from commerce_agent.application.services.imports.columns import Column, choose_columns
 from commerce_agent.application.services.imports.header import Header
+from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.table import MAX_COLUMNS, Record, Table
 from commerce_agent.application.services.statements.amounts import (
     is_amount,
     is_negative,
-    read_direction,
 )
 from commerce_agent.application.services.statements.dates import (
     WrittenDate,
@@ -23,6 +23,7 @@ from commerce_agent.application.services.statements.dates import (
     read_time,
     read_time_column,
 )
+from commerce_agent.application.services.statements.directions import Directions, is_word
 from commerce_agent.application.services.statements.labels import (
     Label,
     Stated,
@@ -63,8 +64,12 @@ class Contents:
 class Entries:
     """A statement's table, read by the meaning of its columns."""
 
-    def __init__(self, table: Table, header: Header, currency: str, warnings: Warnings) -> None:
+    def __init__(
+        self, table: Table, header: Header, request: ParseRequest, warnings: Warnings
+    ) -> None:
+        currency = request.currency
         self._currency = currency
+        self._directions = Directions(request.options.directions)
         records = list(table.records())
         columns = _with_one_text(header.columns)
         body = [
@@ -81,11 +86,31 @@ class Entries:
         """The indexes of the columns that have content."""
         chosen = choose_columns(columns, self.filled, warnings)
         chosen.sort(key=lambda column: column.index)
-        self.columns = _with_direction(chosen, body, currency)
+        self.columns = _with_direction(chosen, body, currency, self._directions)
         self.fields = {column.field for column in self.columns}
         self.entries: list[Entry] = []
         self.stated = list(find_stated(each for each in records if each.number < header.row))
         self._read(body)
+        rows = {entry.row for entry in self.entries}
+        self._movements = [record for record in body if record.number in rows]
+
+    def unknown_directions(self, column: Column) -> list[str]:
+        """List the column's words that the caller must explain if it gives the directions."""
+        return self._directions.unknown_words(_cell(record, column) for record in self._movements)
+
+    def find_type_column(self) -> Column | None:
+        """Find the unread column that most likely gives the directions in words of its own.
+
+        Such a column has a word in every line. Of several, one with a known mark is preferred, then
+        one whose words differ, and then the leftmost.
+        """
+        likelihoods = {}
+        for column in self.columns:
+            cells = [_cell(record, column) for record in self._movements]
+            if not column.field and all(map(is_word, cells)) and self.unknown_directions(column):
+                has_mark = any(map(self._directions.read, cells))
+                likelihoods[column] = (has_mark, len(set(cells)) > 1, -column.index)
+        return max(likelihoods, key=likelihoods.__getitem__, default=None)
 
     def _read(self, body: Sequence[Record]) -> None:
         others: list[Record] = []
@@ -200,7 +225,9 @@ def _realigned(record: Record, columns: Sequence[Column], currency: str) -> Reco
     return replace(record, cells=[*record.cells[:text], joined or None, *record.cells[end:]])
 
 
-def _with_direction(columns: list[Column], body: Sequence[Record], currency: str) -> list[Column]:
+def _with_direction(
+    columns: list[Column], body: Sequence[Record], currency: str, directions: Directions
+) -> list[Column]:
     """Find the column of CR and DB by its content: BCA gives it no name, and others any name."""
     fields = {column.field for column in columns}
     if "direction" in fields or "amount" not in fields:
@@ -212,13 +239,13 @@ def _with_direction(columns: list[Column], body: Sequence[Record], currency: str
         for column in columns
         for record in rows
         if not column.field and _cell(record, column) != "-"
-        if read_direction(_cell(record, column))
+        if directions.read(_cell(record, column))
     )
     has_signs = any(is_negative(_cell(record, amount), currency) for record in rows)
     for index, count in marks.most_common(1):
         cells = [_cell(record, columns[index]) for record in rows]
         # without that column, the spending that it names would be read as income
-        names_spending = any(read_direction(cell) == -1 for cell in cells if cell != "-")
+        names_spending = any(directions.read(cell) == -1 for cell in cells if cell != "-")
         if 2 * count >= len(rows) or not columns[index].title or (names_spending and not has_signs):
             columns[index] = replace(columns[index], field="direction")
     return columns

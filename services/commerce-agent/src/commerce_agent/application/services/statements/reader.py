@@ -8,6 +8,7 @@ from decimal import Decimal
 from typing import Final
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
+from commerce_agent.application.services.imports.columns import Column
 from commerce_agent.application.services.imports.header import Header
 from commerce_agent.application.services.imports.layouts import STATEMENT
 from commerce_agent.application.services.imports.options import ParseRequest
@@ -15,17 +16,18 @@ from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.statements.amounts import (
     AmountReader,
     is_amount,
-    read_direction,
+    is_negative,
 )
 from commerce_agent.application.services.statements.balances import Figure, Line, in_checked_order
 from commerce_agent.application.services.statements.dates import is_pending, read_days, read_period
+from commerce_agent.application.services.statements.directions import Directions
 from commerce_agent.application.services.statements.entries import (
     AMOUNT_FIELDS,
     Contents,
     Entries,
     Entry,
 )
-from commerce_agent.application.services.statements.errors import BadStatement
+from commerce_agent.application.services.statements.errors import BadStatement, BrokenBalance
 from commerce_agent.application.services.statements.labels import Label, Stated
 from commerce_agent.domain.services.imports.cells import BadCell, Cell
 from shared.kernel import limits
@@ -46,6 +48,7 @@ class StatementReader:
         self._contents = contents
         self._request = request
         self._warnings = warnings
+        self._directions = Directions(request.options.directions)
         self._stated_figures = [
             stated
             for stated in self._contents.stated
@@ -166,7 +169,7 @@ class StatementReader:
             raise BadCell("it has no amount")
         if not self._contents.has_directions:
             return amount
-        sign = read_direction(entry.cells.get("direction"))
+        sign = self._directions.read(entry.cells.get("direction"))
         if sign is None:
             raise BadCell("it does not say whether the money came in or went out")
         return sign * abs(amount)
@@ -196,15 +199,15 @@ class StatementReader:
             self._warnings.add(
                 "no_balances", "the file has no balances, so a missing line would not be noticed"
             )
-            if self._has_no_signs():
+            if self.assumes_money_in:
                 self._warnings.add(
                     "money_in_assumed", "no amount has a sign, so every line is read as money in"
                 )
 
-    def _has_no_signs(self) -> bool:
-        has_amounts = all("amount" in entry.cells for entry in self._contents.entries)
-        has_spending = any(line.amount < 0 for line in self._lines)
-        return has_amounts and not (has_spending or self._contents.has_directions)
+    @property
+    def assumes_money_in(self) -> bool:
+        """True if neither a sign nor a balance shows that the lines are money in."""
+        return not (self._has_balances or _has_signs(self._contents, self._request.currency))
 
 
 def read_statement(
@@ -212,13 +215,38 @@ def read_statement(
 ) -> StatementReader:
     """Read the statement in a CSV file or a workbook. Raises `BadStatement`."""
     contents = Contents(table.entries, table.stated, "direction" in table.fields)
+    may_ask = request.options.asks_directions and not _has_signs(contents, request.currency)
+    type_column = table.find_type_column() if may_ask else None
     try:
-        return StatementReader(contents, request, warnings)
+        reader = StatementReader(contents, request, warnings)
     except BadStatement as error:
+        if type_column and isinstance(error, BrokenBalance):
+            raise _question_about(type_column, table, header) from error
         # the cause may be a column that was misunderstood
         if header.layout is STATEMENT or request.options.columns:
             error.data |= header.describe()
+        for column in table.columns:
+            if column.field == "direction" and table.unknown_directions(column):
+                error.data |= _words_of(column, table)
         raise
+    if type_column and reader.assumes_money_in:
+        raise _question_about(type_column, table, header)
+    return reader
+
+
+def _has_signs(contents: Contents, currency: str) -> bool:
+    amounts = [entry.cells.get("amount") for entry in contents.entries]
+    has_spending = any(is_negative(cell, currency) for cell in amounts)
+    return contents.has_directions or has_spending or None in amounts
+
+
+def _question_about(column: Column, table: Entries, header: Header) -> BadStatement:
+    message = "This statement does not say whether its lines are money in or money out."
+    return BadStatement(message, **header.describe(), **_words_of(column, table))
+
+
+def _words_of(column: Column, table: Entries) -> dict[str, object]:
+    return {"direction_column": column.name, "unknown_directions": table.unknown_directions(column)}
 
 
 def read_account_number(cell: Cell | None) -> str:

@@ -5,6 +5,8 @@ The file stays in its field and is sent with each step, so neither it nor its pa
 
 import hashlib
 from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
 from io import BytesIO
 from typing import Annotated
 from uuid import UUID
@@ -14,6 +16,7 @@ from pydantic import Field
 
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.options import ImportOptions, ListKind
+from commerce_agent.application.services.statements.directions import SIGNS
 from commerce_agent.application.services.statements.errors import (
     AccountRequired,
     BadStatement,
@@ -37,7 +40,10 @@ router = console_router("/console/payments/bank/statement", Scope.BANK_READ)
 
 
 class StatementForm(FormModel):
-    """The chosen meaning of each of the ``columns`` is in a numbered field: ``column-0``."""
+    """The chosen meaning of each of the ``columns`` is in a numbered field: ``column-0``.
+
+    That of each of the ``words`` is in one such as ``word-0``.
+    """
 
     file: UploadFile
     account: str = Field(default="", max_length=limits.BANK_NUMBER)
@@ -47,6 +53,11 @@ class StatementForm(FormModel):
     columns: list[Annotated[str, Field(max_length=limits.RAW_TEXT)]] = Field(
         default=[], max_length=limits.IMPORT_COLUMNS
     )
+    words: list[Annotated[str, Field(max_length=limits.NAME)]] = Field(
+        default=[], max_length=2 * limits.DIRECTION_WORDS
+    )
+    """The words of a type column that the page has asked about."""
+    direction_column: str = Field(default="", max_length=limits.RAW_TEXT)
     save: bool = False
 
 
@@ -76,6 +87,13 @@ async def upload_statement(
     fields = await view.request.form()
     shown = [FileColumn(name, "") for name in form.columns if is_checked]
     mapping = import_texts.chosen_mapping(shown, fields, {})
+    asked = form.direction_column if is_checked else ""
+    is_declined = mapping.get(FileColumn(asked, "").key, "direction") != "direction"
+    words = form.words if asked and not is_declined else []
+    meanings = {word: str(fields.get(f"word-{number}", "")) for number, word in enumerate(words)}
+    directions = {word: SIGNS[meaning] for word, meaning in meanings.items() if meaning in SIGNS}
+    options = ImportOptions(columns=mapping, directions=directions, asks_directions=not is_declined)
+    step = partial(_step, view, digest, meanings=meanings, direction_column=asked)
 
     try:
         with (
@@ -85,7 +103,7 @@ async def upload_statement(
             imported = await statements.import_file(
                 view.tenant_id,
                 BytesIO(content),
-                options=ImportOptions(columns=mapping),
+                options=options,
                 account_number=form.account,
                 password=form.password,
                 dry_run=not (form.save and is_checked),
@@ -99,14 +117,19 @@ async def upload_statement(
     except MissingColumn as error:
         if shown:
             raise FieldError("file", _(import_texts.NEEDED_COLUMNS[ListKind.STATEMENT])) from error
-        return _step(view, digest, import_texts.unclear_columns(error.data), asks=True)
+        return step(import_texts.unclear_columns(error.data), asks=True)
     except BadStatement as error:
         columns = import_texts.unclear_columns(error.data)
-        return _step(view, digest, columns, problem=error_message(error))
+        if "unknown_directions" not in error.data:
+            return step(columns, problem=error_message(error))
+        name = str(error.data["direction_column"])
+        unknown = dict.fromkeys(error.data["unknown_directions"], "")
+        columns = [replace(c, field="direction") if c.name == name else c for c in columns]
+        return step(columns, meanings=meanings | unknown, direction_column=name)
 
     is_known_bank = imported.report.layout != "generic" and not mapping
     columns = [] if is_known_bank else import_texts.reported_columns(imported.report)
-    return _step(view, digest, columns, imported=imported)
+    return step(columns, imported=imported)
 
 
 def _step(view: View, digest: str, columns: Sequence[FileColumn], **values: object) -> Response:

@@ -1,7 +1,7 @@
 """The route that imports a bank statement."""
 
 from contextlib import suppress
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import Annotated
 from uuid import UUID
 
@@ -9,6 +9,7 @@ from fastapi import APIRouter, Depends, Header, Query, Request
 from pydantic import Field
 
 from commerce_agent.application.services.imports.options import ImportOptions
+from commerce_agent.application.services.statements.directions import parse_directions
 from commerce_agent.application.services.statements.service import StatementService
 from gateway.crm.dependencies import Service
 from gateway.interface.controllers.crm.import_controller import (
@@ -69,6 +70,14 @@ async def import_bank_lines(
             description="The password of a locked PDF or workbook. It is not stored.",
         ),
     ] = "",
+    direction: Annotated[
+        list[str] | None,
+        Query(
+            max_length=limits.DIRECTION_WORDS,
+            description="Explain a word of the file's type column as `WORD=in` or `WORD=out`, "
+            "such as `Kirim Uang=out`. Repeat it for each word.",
+        ),
+    ] = None,
     dry_run: DryRun = False,
     all_or_nothing: Annotated[
         bool,
@@ -82,13 +91,14 @@ async def import_bank_lines(
 
     Returns 422, and stores nothing, with `broken_balance` or `bad_statement`, which name the `row`;
     `other_account` or `account_required`; `password_required` or `wrong_file_password`;
-    `unreadable_file`, `missing_column` or `bad_import_option`.
+    `unreadable_file`, `missing_column` or `bad_import_option`. A `bad_statement` lists in
+    `unknown_directions` the words that need a `direction`.
     """
     async with spooled_body(request) as file:
         imported = await statements.import_file(
             tenant,
             file,
-            options=options,
+            options=replace(options, directions=parse_directions(direction or ())),
             account_number=account_number,
             password=_as_utf8(file_password),
             dry_run=dry_run,
