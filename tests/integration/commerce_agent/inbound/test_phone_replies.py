@@ -57,6 +57,22 @@ async def test_exactly_the_confirmed_texts_are_automatic(env, start, text, delay
     assert await waiting_after(env, question, env.hooks.own(text, at=start + delay)) == waiting
 
 
+async def test_what_she_answers_on_her_phone_is_read(env, start):
+    async def unread_after(*webhooks):
+        await waiting_after(env, *webhooks)
+        return await env.db.fetchval("SELECT sum(unread) FROM conversations")
+
+    await env.db.execute("UPDATE channels SET greeting_text = $1, away_text = ''", GREETING)
+    question = env.hooks.message("bakso 2", at=start)
+    later = env.hooks.message("tambah es ya", native_id="LATER", at=start + 60)
+
+    assert await unread_after(question, env.hooks.own(GREETING, at=start + 1), later) == 2
+    assert await unread_after(env.hooks.own(PHRASE, at=start + 40)) == 1
+    assert await unread_after(thumb(env, "LATER")) == 0
+    again = env.hooks.message("jadi berapa?", at=start + 100)
+    assert await unread_after(again, env.hooks.own("30rb", at=start + 140)) == 0
+
+
 async def test_her_reaction_answers_up_to_its_message(env, start):
     first = env.hooks.message("otw bu", native_id="FIRST", at=start)
     second = env.hooks.message("tambah es ya", native_id="SECOND", at=start + 5)

@@ -486,8 +486,8 @@ class Conversation(Aggregate):
         """Move to another step of the sale, which decides the agent's tools."""
         self.state = state
 
-    def mark_read(self) -> None:
-        self.unread = 0
+    def mark_read(self, *, except_last: int = 0) -> None:
+        self.unread = min(self.unread, except_last)
 
     def uncount_unread(self) -> None:
         """Take back the count of a stub, because the message that replaces it is counted again."""

@@ -3,8 +3,9 @@
 import math
 import re
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, time
 from enum import StrEnum
+from typing import Final
 
 from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from commerce_agent.domain.value_objects.text import optional_line, paragraph
@@ -13,6 +14,13 @@ from shared.kernel.errors import Invalid
 
 _EARTH_METRES = 6_371_008.8
 """The mean radius (IUGG)."""
+END_OF_DAY: Final = time(23, 59)
+"""The time that is stored for an agreed day without an hour."""
+
+
+def has_hour(local: datetime) -> bool:
+    """Check that a time in the shop's zone is more than a day."""
+    return local.time() != END_OF_DAY
 
 
 class BadLocation(Invalid):

@@ -23,6 +23,9 @@ from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
+_MAX_IDLE = "interval '7 days'"
+"""An owner who does her books each evening stays signed in over a long weekend."""
+
 # The demo login opens two shops, and the first must stay its default even if it is renamed.
 _FIND_ACCOUNT = text(
     f"""
@@ -74,7 +77,7 @@ _SET_LANGUAGE = text(
     "UPDATE memberships SET language = :language WHERE tenant_id = :tenant AND id = :user"
 )
 _FIND = text(
-    """
+    f"""
     SELECT s.user_id, s.tenant_id, s.ends_at, m.name, m.email, m.role, m.team, m.sees,
            m.preset, m.rights, m.language, t.slug, t.name AS tenant_name, t.agent_rights,
            coalesce(s.confirmed_until > platform_now(), false) AS is_confirmed,
@@ -87,8 +90,8 @@ _FIND = text(
     JOIN memberships m ON m.tenant_id = s.tenant_id AND m.id = s.user_id AND m.active
     JOIN tenants t ON t.id = s.tenant_id AND t.status = 'active'
     WHERE s.digest = :digest AND s.ends_at > platform_now()
-      AND s.seen_at > platform_now() - interval '24 hours'
-    """
+      AND s.seen_at > platform_now() - {_MAX_IDLE}
+    """  # noqa: S608 - a constant
 )
 # membership before session, the order in which a deactivation locks them
 _TOUCH = text(
@@ -108,8 +111,8 @@ _CONFIRM = text(
 )
 _END = text("DELETE FROM login_sessions WHERE digest = :digest")
 _DELETE_EXPIRED = text(
-    "DELETE FROM login_sessions WHERE user_id = :user"
-    " AND (ends_at < platform_now() OR seen_at < platform_now() - interval '24 hours')"
+    "DELETE FROM login_sessions WHERE user_id = :user"  # noqa: S608 - a constant
+    f" AND (ends_at < platform_now() OR seen_at < platform_now() - {_MAX_IDLE})"
 )
 
 _ENSURE = text(

@@ -17,6 +17,7 @@ from commerce_agent.application.queries.conversation_queries import Conversation
 from commerce_agent.domain.services.text.money_format import format_money, in_major_units
 from commerce_agent.domain.value_objects.bank_readings import has_known_time
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
+from commerce_agent.domain.value_objects.delivery import has_hour
 from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import _, current_language, pgettext
 from shared.kernel.money import Money
@@ -62,6 +63,11 @@ def date_text(value: date) -> str:
     return str(format_date(value, "d MMM y", locale=current_language.get().value))
 
 
+def moment_text(local: datetime) -> str:
+    """Format a time in the shop's zone, or only its date if that was agreed without an hour."""
+    return f"{date_text(local)}, {local:%H:%M}" if has_hour(local) else date_text(local)
+
+
 @pass_context
 def short_date(context: Context, at: date | str) -> str:
     """Format a date, an ISO date, or a moment's date in ``zone``, the shop's time zone."""
@@ -76,8 +82,20 @@ def time_of_day(context: Context, at: datetime) -> str:
 
 
 @pass_context
+def hour(context: Context, at: datetime) -> str:
+    """Format the time of day, or nothing for a day that was agreed without an hour."""
+    return time_of_day(context, at) if has_hour(at.astimezone(context["zone"])) else ""
+
+
+@pass_context
+def with_hour(context: Context, day_name: str, at: datetime) -> str:
+    """Add the `hour` to a formatted day."""
+    return ", ".join(filter(None, (day_name, hour(context, at))))
+
+
+@pass_context
 def date_and_time(context: Context, at: datetime) -> str:
-    return f"{short_date(context, at)}, {time_of_day(context, at)}"
+    return moment_text(at.astimezone(context["zone"]))
 
 
 @pass_context
@@ -236,6 +254,8 @@ FILTERS: Final = {
     "avatar_colour": avatar_colour,
     "words": words,
     "time_of_day": time_of_day,
+    "hour": hour,
+    "with_hour": with_hour,
     "day": day,
     "due_day": due_day,
     "time_or_date": time_or_date,

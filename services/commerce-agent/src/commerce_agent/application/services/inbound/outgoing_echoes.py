@@ -28,6 +28,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
 )
 from commerce_agent.application.services.inbound.phone_replies import (
     answers_ai,
+    mark_read_on_phone,
     pass_answer_to_ai,
     take_over_by_phone,
 )
@@ -174,6 +175,7 @@ class OutgoingMessageIngestor:
         conversation.record_activity(sent_at)
         if is_typed:  # WhatsApp's times have whole seconds
             conversation.record_staff_message(min(sent_at + timedelta(seconds=1), now))
+            await mark_read_on_phone(uow, conversation, until=sent_at)
         if ANSWERS_AI in marks:
             await pass_answer_to_ai(uow, conversation, now=now)
         elif is_typed and (conversation.is_assisted or not recovered):

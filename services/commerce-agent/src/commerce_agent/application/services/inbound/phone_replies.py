@@ -88,7 +88,19 @@ async def answer_by_reaction(
     lines = await uow.messages.recent_lines(conversation.id, since=written_at)
     if all(line.sent_at <= written_at for line in lines):
         conversation.attend(at=now)
+    await mark_read_on_phone(uow, conversation, until=written_at)
     await _mark_answered(uow, conversation, by=reaction_id, until=written_at)
+
+
+async def mark_read_on_phone(
+    uow: UnitOfWork, conversation: Conversation, *, until: datetime
+) -> None:
+    """Count the customer's messages up to a time as read, because staff have answered them."""
+    if not conversation.unread:
+        return
+    lines = await uow.messages.recent_lines(conversation.id, since=until)
+    later = [line for line in lines if line.sent_at > until and not line.from_shop]
+    conversation.mark_read(except_last=len(later))
 
 
 async def is_closing_thanks(

@@ -15,7 +15,7 @@ from commerce_agent.domain.services.delivery.regions import Region
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, has_hour
 from commerce_agent.domain.value_objects.questions import RegionQuestion
 from shared.channels.choices import MAX_DESCRIPTION_LENGTH, MAX_TITLE_LENGTH, Choice, Choices
 from shared.kernel.money import Money
@@ -138,7 +138,9 @@ def time_lines(delivery: Delivery, language: str) -> Iterator[str]:
 
 
 def time_text(moment: datetime, language: str) -> str:
-    """Format a time in its own time zone, such as "Sabtu 26 Des, 15.00"."""
+    """Format a time in its own time zone, such as "Sabtu 26 Des, 15.00", or only its day."""
+    if not has_hour(moment):
+        return day_text(moment.date(), language)
     locale = language if language in _TEXTS else "id"
     return format_datetime(moment.replace(tzinfo=None), _words(language)["clock"], locale=locale)
 

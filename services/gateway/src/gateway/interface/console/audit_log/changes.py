@@ -19,7 +19,7 @@ from gateway.interface.console.settings.notifications import LABELS
 from gateway.interface.formatting.placeholders import with_labels
 from gateway.interface.formatting.reports import figure
 from gateway.interface.formatting.values import (
-    date_text,
+    moment_text,
     money,
     money_in,
     number,
@@ -156,8 +156,7 @@ class _Formatter:
 
     def _text(self, name: str, value: str) -> str:
         if name.endswith("_at"):
-            local = datetime.fromisoformat(value).astimezone(self.zone)
-            return f"{date_text(local)}, {local:%H:%M}"
+            return moment_text(datetime.fromisoformat(value).astimezone(self.zone))
         if name == "cost_rates":
             return price(Decimal(value), self.currency)
         if name == "text":

@@ -7,7 +7,7 @@ from datetime import datetime
 from commerce_agent.domain.services.delivery.routes import PlaceUnclear
 from commerce_agent.domain.services.delivery.schedule import MAX_DAYS_AHEAD, TimeNotAvailable
 from gateway.interface.console.forms import FieldError
-from gateway.interface.formatting.values import date_text
+from gateway.interface.formatting.values import moment_text
 from gateway.interface.i18n.translations import _
 from shared.kernel.errors import Invalid
 
@@ -38,7 +38,7 @@ def _text(warning: Invalid) -> str:
         return _("The address is outside your delivery area. Check the shipping fee.")
 
     earliest = datetime.fromisoformat(str(warning.data["earliest"]))  # in the shop's time zone
-    time = f"{date_text(earliest)}, {earliest:%H:%M}"
+    time = moment_text(earliest)
     if warning.data["reason"] == "closed":
         return _("The shop is closed at the agreed time. It opens on %(time)s.", time=time)
     return _("This is a rush order. The usual earliest time is %(time)s.", time=time)

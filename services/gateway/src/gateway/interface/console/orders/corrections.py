@@ -51,7 +51,7 @@ from gateway.interface.console.orders.shortages import (
 from gateway.interface.console.pricing.fields import staff_shipping_fee
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
-from gateway.interface.formatting.values import date_text, quantity
+from gateway.interface.formatting.values import moment_text, quantity
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
@@ -319,7 +319,7 @@ def _changed_meanwhile(view: View, order: Order) -> list[str]:
     details = {
         _("Delivery address"): delivery.address,
         _("Recipient"): f"{delivery.recipient_name} {delivery.recipient_phone}".strip(),
-        _("Agreed time"): time and f"{date_text(time)}, {time:%H:%M}",
+        _("Agreed time"): time and moment_text(time),
         _("Note"): order.note,
     }
     return [

@@ -4,7 +4,7 @@ import { renewVersion, showConflict, versionOf } from "./conflicts.js";
 import { ask, confirmAction } from "./dialogs.js";
 import { clearErrors, hasErrors, showError } from "./forms.js";
 import { t } from "./i18n.js";
-import { keepRefusal } from "./outbox.js";
+import { keepRefusal, noteRefusedTap } from "./outbox.js";
 import { formsOf, isPreview, readInTurn, swapKeepingEdits } from "./previews.js";
 import { enqueue, hasUnsent, isBehind, NoResponse } from "./queue.js";
 import { refreshAll } from "./regions.js";
@@ -13,6 +13,7 @@ import { toast, toastOnNextPage } from "./toast.js";
 import { SUBMITTED, touch, unedited, valuesOf } from "./unsaved.js";
 
 const TIMEOUT_MS = 60_000;
+const TYPED = "textarea, select, input:not([type=hidden], [type=checkbox], [type=radio])";
 const tapped = new WeakSet();
 let awaitingPassword;
 
@@ -84,6 +85,9 @@ function finish({ sourceElement, request: { form } }, message, undo) {
   refreshAll();
 }
 
+const isOneTap = ({ sourceElement, request: { form } }) =>
+  sourceElement.matches("button, form") && !form?.querySelector(TYPED);
+
 // The queue does not wait for this, since the password's dialog sends a change of its own.
 async function refuse(ctx, problem) {
   const { form, body } = ctx.request;
@@ -101,9 +105,10 @@ async function refuse(ctx, problem) {
     return isAgreed ? perform(ctx) : showError(form, { detail: t("Not saved.") });
   }
   if (ctx.isSuperseded?.()) return;
-  const text = showError(form, problem);
+  const onMissed = isOneTap(ctx) ? noteRefusedTap : keepRefusal;
+  const text = showError(form, problem, onMissed);
   if (isPreview(ctx) && !ctx.sourceElement.matches("button")) return; // the field keeps its value
-  if (isBehind()) keepRefusal(text);
+  if (isBehind()) onMissed(text);
   refreshAll(); // puts back a card or a choice, and shows what an interrupted attempt did
 }
 

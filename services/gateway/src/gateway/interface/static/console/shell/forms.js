@@ -35,8 +35,8 @@ function showFieldError(form, { pointer, detail }) {
   return true;
 }
 
-// Returns the text. One whose toast is cut short stays at the top of the page.
-export function showError(form, { detail, errors = [] }) {
+// Returns the text. If its toast is cut short, `onMissed` gets it.
+export function showError(form, { detail, errors = [] }, onMissed = keepRefusal) {
   const place = form?.checkVisibility() && !form.closest("[data-region]") ? form : null;
   const unplaced = errors.filter((error) => !showFieldError(place, error));
   const text = (unplaced[0] ?? errors[0])?.detail ?? detail;
@@ -45,7 +45,7 @@ export function showError(form, { detail, errors = [] }) {
   if (errors.length && !unplaced.length) return text;
   const summary = place?.querySelector(".form-error");
   if (summary) Object.assign(summary, { textContent: text, hidden: false });
-  else toast(text, { error: true, onReplaced: () => keepRefusal(text) });
+  else toast(text, { error: true, onReplaced: () => onMissed(text) });
   summary?.scrollIntoView({ block: "nearest" });
   return text;
 }

@@ -13,6 +13,7 @@ const FLUSH_MS = 5000;
 const TIMEOUT_MS = 20_000;
 const MAX_AGE_MS = 12 * 3600_000; // the server forgets a key after a day
 const KEPT_MS = 7 * 24 * 3600_000;
+const refusedTaps = new Set();
 
 export const outbox = () => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? "[]");
 const waiting = () => outbox().filter(({ error }) => !error);
@@ -27,6 +28,12 @@ export const removeFromOutbox = ({ key }) => store(outbox().filter((each) => eac
 export function addToOutbox(message) {
   store([...outbox(), { ...message, key: newKey(), at: Date.now() }]);
   waiting().forEach(queue); // all, so that it does not overtake what another tab has left
+}
+
+// A refused tap has nothing to enter again, so its notice ends with the page.
+export function noteRefusedTap(error) {
+  refusedTaps.add(error);
+  show();
 }
 
 export function keepRefusal(error) {
@@ -57,14 +64,18 @@ function noticeOf({ key, url, mode, text = "", error: reason }) {
   const title = mode
     ? t("A message was not sent: %(reason)s", { reason })
     : t("A change was not saved: %(reason)s", { reason });
-  const onclick = () => removeFromOutbox({ key });
+  const onclick = () => {
+    refusedTaps.delete(reason);
+    removeFromOutbox({ key });
+  };
   const content = element("span", {}, element("a", { href: url }, title), text);
   const button = element("button", { className: "button", onclick }, t("Discard"));
   return element("p", { className: "banner bad", role: "alert" }, content, button);
 }
 
 function show() {
-  const refused = outbox().filter(({ error }) => error);
+  const taps = [...refusedTaps].map((error) => ({ url: location.href, error }));
+  const refused = [...outbox().filter(({ error }) => error), ...taps];
   document.getElementById("refused")?.replaceChildren(...refused.map(noticeOf));
   const question = outbox().some(({ mode }) => mode) ? t("Unsent messages will be lost.") : "";
   for (const each of document.querySelectorAll(SIGN_OUT)) each.setAttribute("hx-confirm", question);

@@ -1,0 +1,110 @@
+"""What an owner who works alone meets on her one visit of the day."""
+
+from datetime import datetime, time, timedelta
+from zoneinfo import ZoneInfo
+
+import pytest
+from playwright.async_api import expect
+
+from commerce_agent.domain.services.customer_texts.delivery import time_text
+from commerce_agent.domain.value_objects.delivery import END_OF_DAY, Delivery, DeliveryMethod
+from shared.kernel.clock import utc_now
+from tests.integration.gateway.work.test_proposals import PAGE, rp
+from tests.integration.gateway.work.test_proposals import sale as sale
+from tests.support.browser import open_browser
+from tests.support.console import PHONE
+from tests.support.gateway.console import console_member
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.served import served
+
+
+@pytest.mark.parametrize(
+    ("idle", "left", "status"),
+    [(timedelta(days=4), 1, 200), (timedelta(days=7, hours=1), 1, 401), (timedelta(0), 0, 401)],
+)
+async def test_a_session_outlasts_a_long_weekend(http, work, owner, idle, left, status):
+    await work.db.execute(
+        "UPDATE login_sessions SET seen_at = platform_now() - $2::interval,"
+        " ends_at = platform_now() + $3::interval WHERE tenant_id = $1",
+        *(work.shop.id, idle, timedelta(days=left)),
+    )
+    token = owner["cookie"].partition("=")[2]
+
+    response = await http.get("/v1/sessions/current", headers={"authorization": f"Bearer {token}"})
+
+    assert response.status_code == status
+
+
+@pytest.mark.browser
+async def test_a_refused_tap_leaves_no_banner_on_other_pages(sale, gateway_db):
+    proposal = await sale.order()
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(viewport=PHONE, locale="en", service_workers="block")
+        token = sale.owner["cookie"].partition("=")[2]
+        await context.add_cookies([{"name": "session", "value": token, "url": url}])
+        page = await context.new_page()
+        await page.goto(url + PAGE)
+
+        async def record_first(route):
+            assert await sale.tap(proposal, total=200_000) == "done"
+            await route.continue_()
+
+        await page.route("**/accept*", record_first)
+        await page.get_by_role("button", name="Record", exact=True).click()
+        await expect(page.locator("#toast.bad")).to_be_visible()
+        # Her next change answers before this toast's time is up.
+        await page.evaluate(
+            "import('/static/console/shell/toast.js').then((m) => m.toast('Saved'))"
+        )
+        await expect(page.locator("#refused")).not_to_be_empty()
+
+        await page.goto(f"{url}/console/home")
+        await expect(page.locator("#refused")).to_be_empty()
+        assert await page.evaluate("Object.values(localStorage).join().includes('error')") is False
+
+
+async def test_a_lone_owner_is_not_called_staff(sale, gateway_db):
+    reply = await sale.http.post(
+        f"/console/inbox/{sale.chat.id}/messages",
+        data={"as": "reply", "text": "siap"},
+        headers=sale.owner,
+    )
+    assert reply.is_success
+    await gateway_db.execute(
+        "UPDATE memberships SET active = false WHERE tenant_id = $1 AND role <> 'owner'",
+        sale.work.shop.id,
+    )
+    alone = await sale.page("/console/inbox")
+    assert "You: siap" in alone
+    assert "Staff" not in alone
+
+    await console_member(gateway_db, sale.work.shop, "agent")
+    assert "Staff: siap" in await sale.page("/console/inbox")
+
+
+@pytest.mark.parametrize(("clock", "has_hour"), [(END_OF_DAY, False), (time(23, 58), True)])
+async def test_a_day_without_an_hour_shows_none(sale, clock, has_hour):
+    zone = ZoneInfo("Asia/Jakarta")
+    at = datetime.combine(utc_now().astimezone(zone).date() + timedelta(days=2), clock, zone)
+    proposal = await sale.order(
+        delivery=Delivery(method=DeliveryMethod.PICK_UP, scheduled_for=at), on_credit=True
+    )
+    pages = [await sale.page()]
+    assert await sale.tap(proposal, total=200_000) == "done"
+    [order_id] = await sale.stored("orders", "id")
+    pages += [await sale.page(f"/console/orders{path}") for path in ("", f"/{order_id}")]
+
+    assert [f", {clock:%H:%M}" in page for page in pages] == [has_hour] * 3
+    assert (f"{clock:%H:%M}" in time_text(at, "en")) is has_hour
+
+
+async def test_her_wholesale_price_is_not_unusual(sale):
+    item = sale.work._items["GAMIS-M"]
+    variant = f"/products/{item['product_id']}/variants/{item['variant_id']}"
+    await sale.work.must(
+        "PATCH", variant, {"quantity_prices": [{"min_quantity": 2, "price": 90_000}]}
+    )
+
+    await sale.order(price=rp(90_000))
+
+    assert "usually" not in await sale.page()
