@@ -2,6 +2,7 @@
 
 from ai_platform.audit.rules import Rule
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
 from shared.persistence.metadata import sql_list
 
 RULES = (
@@ -98,7 +99,8 @@ RULES = (
                 WHERE tenant_id = o.tenant_id AND subject_id = o.id
             ) f
             WHERE o.tenant_id = ANY(:tenants) AND o.status IN ({sql_list(PAID_STATUSES)})
-              AND o.refunds -> 'done' IS NOT NULL AND NOT f.is_outdated AND NOT o.is_opening_balance
+              AND o.refunds -> 'done' IS NOT NULL AND NOT f.is_outdated
+              AND {counts_as_sale_sql("o")}
               AND o.created_at >= coalesce(t.books_since, '-infinity')
               AND (f.amount, f.tax) <> (o.total - back.amount, billed.tax - back.tax)
               AND NOT EXISTS (SELECT FROM report_changes

@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.pricing import Refund, RefundItems, Sha
 
 def returnable(order: Order, returns: Collection[Return]) -> dict[LineId, int]:
     """Return the units of each line that the customer has, and that no refund or return covers."""
-    if order.is_opening_balance:
+    if not order.kind.rules.counts_as_sale:
         return {}
     is_in_transit = order.fulfilment_status is FulfilmentStatus.SHIPPED and not order.is_pick_up
     has_left = is_in_transit or order.fulfilment_status is FulfilmentStatus.DELIVERED

@@ -107,7 +107,9 @@ async def _find_order(
     others = [
         order
         for order in await uow.proposals.orders_since(customer_id, start - SAME_OCCASION)
-        if order.id != proposed.replaces and order.id not in taken and not order.is_opening_balance
+        if order.id != proposed.replaces
+        and order.id not in taken
+        and order.kind.rules.counts_as_sale
     ]
     for order in others:
         is_in_time = order.confirmed_at is not None and start <= order.confirmed_at <= end

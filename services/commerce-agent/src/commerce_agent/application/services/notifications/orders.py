@@ -478,7 +478,7 @@ def _matches_fulfilment(occasion: NotificationKind, order: Order) -> bool:
     awaits_hand_over = order.fulfilment_status is FulfilmentStatus.SHIPPED
     if occasion is NotificationKind.TRACKING_SET:
         return bool(order.tracking) and awaits_hand_over
-    if order.is_paid_at_hand_over or order.is_pick_up or order.is_recorded:
+    if order.is_paid_at_hand_over or order.is_pick_up or not order.kind.rules.is_packed:
         return awaits_hand_over
     return awaits_hand_over or order.fulfilment_status is FulfilmentStatus.DELIVERED
 

@@ -29,7 +29,7 @@ async def tab_method(uow: UnitOfWork) -> PaymentMethod | None:
     return next((method for method in tenant.payment_settings.methods if method.needs_proof), None)
 
 
-async def pay_and_hand_over(
+async def pay_at_counter(
     uow: UnitOfWork,
     order: Order,
     *,
@@ -38,7 +38,7 @@ async def pay_and_hand_over(
     at: datetime,
     rng: random.Random,
 ) -> None:
-    """Book a confirmed order's total by its own method, and mark its goods as picked up.
+    """Book a confirmed order's total by its own method.
 
     Raises `BadOrder` if staff cannot record that method, and `BadReceipt` for an unknown account.
     """
@@ -54,7 +54,6 @@ async def pay_and_hand_over(
         await book_receipts(uow, [(order, None)], method, order.total, actor, options, rng)
     else:
         await complete_sale(uow, order, at=at)
-    await hand_over_goods(uow, order)
 
 
 async def hand_over_goods(uow: UnitOfWork, order: Order) -> None:

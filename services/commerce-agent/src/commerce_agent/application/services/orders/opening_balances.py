@@ -20,6 +20,7 @@ from commerce_agent.domain.entities.orders.opening_balance import BadOpeningBala
 from commerce_agent.domain.services.customer_texts.balance_summary import opening_balance_name
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 
@@ -92,7 +93,7 @@ class OpeningBalanceService:
         """
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            if not order.is_opening_balance:
+            if order.kind is not SaleKind.OPENING_BALANCE:
                 raise OrderNotFound
             if order.is_payable and amount == order.subtotal:
                 return order

@@ -9,7 +9,7 @@ from commerce_agent.application.services.order_terms import products_in
 from commerce_agent.application.services.orders.counter_sales import (
     add_walk_in_customer,
     hand_over_goods,
-    pay_and_hand_over,
+    pay_at_counter,
     tab_method,
 )
 from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
@@ -42,6 +42,7 @@ from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, Deli
 from commerce_agent.domain.value_objects.deposits import BadDeposit, DepositRule
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
 from commerce_agent.domain.value_objects.orders.deals import DealWaiting
+from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import StaffDiscount, StaffShippingFee
 from shared.kernel.ids import ConversationId, TenantId
@@ -85,21 +86,25 @@ class NewOrder:
     """Staff were warned of a `Shortage`, and have the goods. A count that is too low is raised."""
 
     @property
-    def is_paid_now(self) -> bool:
-        return self.at_counter and not self.on_credit
+    def checkout(self) -> SaleKind:
+        """The kind whose way the money and the goods take. A recorded sale can take any."""
+        if not self.at_counter:
+            return SaleKind.STAFF
+        return SaleKind.TAB if self.on_credit else SaleKind.COUNTER
 
     @property
-    def is_on_tab(self) -> bool:
-        return self.at_counter and self.on_credit
+    def kind(self) -> SaleKind:
+        """The kind whose terms price it."""
+        return SaleKind.RECORDED if self.recorded else self.checkout
 
     def on_tab(self) -> "NewOrder":
-        """Return it as a silent sale at the counter, which the customer pays later in any way."""
+        """Return it as a sale at the counter, which the customer pays later in any way."""
         return replace(
             self,
             at_counter=True,
             on_credit=True,
             is_handed_over=True,
-            is_silent=True,
+            is_silent=not SaleKind.TAB.rules.notifies,
             payment_method=None,
         )
 
@@ -179,12 +184,11 @@ class StaffOrderService:
             if basket is not None:
                 basket.cancel(actor=actor, reason="Replaced by an order that staff made", at=at)
                 await uow.flush()
-            keeps_basket = draft is not None and basket is None
-            if new.at_counter or keeps_basket:
-                await add_walk_in_customer(uow)
             order = await _start(uow, new, order_id=order_id, at=at)
-            if keeps_basket:
+            if draft is not None and basket is None:
                 order.place_beside_basket()
+            if order.is_beside_basket:
+                await add_walk_in_customer(uow)
             await _fill(uow, order, new, basket if new.from_basket else None, warnings)
             if expected_total not in (None, order.total.amount):
                 raise RecapOutdated("A price or fee has changed. Check the new total.")
@@ -201,28 +205,42 @@ class StaffOrderService:
                 placed_at=order.created_at,
                 corrects_stock=new.corrects_stock,
             )
-            if new.is_paid_now:
-                if order.needs_proof and (basket or new.recorded):  # its payment approves them
-                    await take_waiting_proofs(uow, order, basket_id=basket_id or order.id, at=at)
-                await pay_and_hand_over(
-                    uow, order, paid_into=new.paid_into, actor=actor, at=at, rng=self.rng
-                )
-            else:
-                await _set_time_to_pay(uow, order, new, actor=actor, at=at)
-                if new.is_handed_over:
-                    await hand_over_goods(uow, order)
+            await self._check_out(uow, order, new, basket_id, actor=actor, at=at)
             await uow.commit()
         return order
+
+    async def _check_out(
+        self,
+        uow: UnitOfWork,
+        order: Order,
+        new: NewOrder,
+        basket_id: OrderId | None,
+        *,
+        actor: str,
+        at: datetime,
+    ) -> None:
+        """Take a confirmed order's money or set its time to pay, and hand over what leaves now."""
+        match new.checkout:
+            case SaleKind.COUNTER:
+                if order.needs_proof and (basket_id or new.recorded):  # its payment approves them
+                    await take_waiting_proofs(uow, order, basket_id=basket_id or order.id, at=at)
+                await pay_at_counter(
+                    uow, order, paid_into=new.paid_into, actor=actor, at=at, rng=self.rng
+                )
+            case SaleKind.TAB if not (order.total.amount or order.status.is_paid):
+                await uow.flush()  # the database follows the statuses one at a time
+                await complete_sale(uow, order, at=at)
+            case _:
+                await _set_time_to_pay(uow, order, new, actor=actor, at=at)
+
+        if new.is_handed_over or new.checkout is SaleKind.COUNTER:
+            await hand_over_goods(uow, order)
 
 
 async def _set_time_to_pay(
     uow: UnitOfWork, order: Order, new: NewOrder, *, actor: str, at: datetime
 ) -> None:
     if order.status.is_paid:
-        return
-    if new.is_on_tab and not order.total.amount:
-        await uow.flush()  # the database follows the statuses one at a time
-        await complete_sale(uow, order, at=at)
         return
     if new.on_credit or new.is_handed_over:
         term = (await uow.tenants.get(order.tenant_id)).payment_settings.deposits.term
@@ -266,7 +284,7 @@ async def _start(
     uow: UnitOfWork, new: NewOrder, *, order_id: OrderId | None, at: datetime
 ) -> Order:
     tenant = await uow.tenants.get(uow.tx.tenant_id)
-    if not new.is_paid_now:
+    if new.checkout is not SaleKind.COUNTER:
         require_real_customer(new.customer_id)
     needs_delivery = new.delivery != PICK_UP and not new.recorded
     if new.at_counter and (new.replaces or needs_delivery):
@@ -310,21 +328,29 @@ async def _fill(
     order.set_delivery(new.delivery)
     order.set_note(new.note)
     await _adjust(uow, order, new)
-    if new.is_on_tab:
-        order.set_payment_method(await tab_method(uow))
-    else:
-        order.set_payment_method(_payment_method(new, (agreed_basket or order).payment_method))
-    if new.recorded:
-        await show_recorded_sale(uow, order, new.recorded, at=at, warnings=warnings)
-    elif new.at_counter:
-        await show_counter_sale(uow, order, at=at)
-        return
-    else:
-        await show_order(uow, order, at=at, proposes_payment=False, warnings=warnings)
-    if new.deposit and (new.deposit.amount or 0) > order.total.amount:
+    earlier_method = (agreed_basket or order).payment_method
+    order.set_payment_method(await _payment_method(uow, new, earlier_method))
+    await _show(uow, order, new, at=at, warnings=warnings)
+
+    deposit = order.adjustments.deposit if new.deposit else None
+    if deposit and (deposit.amount or 0) > order.total.amount:
         raise BadDeposit("The deposit cannot be more than the order's total.", field="deposit")
-    if new.payment_method is not None and not new.recorded:
+    if new.payment_method is not None and new.kind.rules.takes_charges:
         await require_method(uow, order, new.payment_method)
+
+
+async def _show(
+    uow: UnitOfWork, order: Order, new: NewOrder, *, at: datetime, warnings: Warnings | None
+) -> None:
+    """Price the order on the terms of its kind."""
+    match new.kind:
+        case SaleKind.RECORDED:
+            assert new.recorded is not None
+            await show_recorded_sale(uow, order, new.recorded, at=at, warnings=warnings)
+        case SaleKind.COUNTER | SaleKind.TAB:
+            await show_counter_sale(uow, order, at=at)
+        case _:
+            await show_order(uow, order, at=at, proposes_payment=False, warnings=warnings)
 
 
 async def _add_items(
@@ -333,9 +359,10 @@ async def _add_items(
     """Add the items at the prices agreed now or earlier, or else at today's."""
     for product_id in sorted(each.product_id for each in new.items if not each.is_custom):
         await uow.products.get(product_id)  # one lock order
+    limit = None if new.kind.rules.takes_limits else MAX_QUANTITY
     named = []
     for item in new.items:
-        line = await add_to(uow, order, item, limit=MAX_QUANTITY if new.recorded else None)
+        line = await add_to(uow, order, item, limit=limit)
         named.append((line.id, item.agreed_price))
     await reprice(uow, order, at=at)
     if agreed_basket is not None:
@@ -347,9 +374,13 @@ async def _add_items(
     agree_prices(order, named, await products_in(uow, order))
 
 
-def _payment_method(new: NewOrder, earlier: PaymentMethod | None) -> PaymentMethod | None:
+async def _payment_method(
+    uow: UnitOfWork, new: NewOrder, earlier: PaymentMethod | None
+) -> PaymentMethod | None:
     """Return the method. A recorded sale that names none has its basket's or its original's."""
-    if new.at_counter or not new.recorded:
+    if new.checkout is SaleKind.TAB:
+        return await tab_method(uow)
+    if new.checkout is SaleKind.COUNTER or new.kind is not SaleKind.RECORDED:
         return new.payment_method
     method = for_delivery(new.payment_method or earlier, new.delivery)
     if new.is_handed_over and method is PaymentMethod.COD and earlier is not PaymentMethod.COD:

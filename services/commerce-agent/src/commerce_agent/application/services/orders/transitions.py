@@ -32,6 +32,7 @@ from commerce_agent.domain.services.payments.deadlines import hold_for, hold_unt
 from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
+from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from shared.kernel.errors import Conflict
 
@@ -118,13 +119,14 @@ async def _require_confirmable(
     """Check the rules that need more than the order itself."""
     if replaced is not None and not in_chat:
         replaced.require_not_asked_to_cancel()
-    has_own_terms = order.at_counter or (order.is_recorded and not in_chat)
-    adds_hold = not (replaced or has_own_terms)
+    # A customer who changes a recorded sale in the chat does so on the chat's terms.
+    rules = (SaleKind.CHAT if in_chat else order.kind).rules
+    adds_hold = rules.takes_charges and replaced is None
     if adds_hold and await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
         raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
     if order.is_open and order.adjustments.carried > (replaced.paid if replaced else 0):
         raise RecapOutdated  # it names money that the original no longer has
-    if not has_own_terms:  # its method need not be one that the chat offers
+    if rules.takes_charges:
         await require_current_payment_terms(uow, order)
 
 
@@ -168,7 +170,7 @@ async def _await_payment(
         await process_rest(uow, order, at=at)
     elif order.is_on_credit:
         await process_rest(uow, order, at=at)
-    elif not order.is_recorded:
+    elif order.kind.rules.expires:
         await schedule_expiry(uow, tenant, order, deadline=at + hold)
 
 

@@ -354,7 +354,8 @@ class Basket(OrderState):
         self.status = OrderStatus.CONFIRMED
         self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
         deadline = self.reservation_start(at) + hold
-        self.expires_at = None if self.is_recorded else deadline
+        # At the counter, the database asks for a deadline until the goods have left.
+        self.expires_at = deadline if self.kind.rules.expires or self.at_counter else None
         self.confirmed_at = placed_at or at
         self._record(
             OrderConfirmed(

@@ -56,7 +56,7 @@ class Fulfilment(Settlement):
 
     def require_goods(self) -> None:
         """Raise `IllegalOrderTransition` for an opening balance."""
-        if self.is_opening_balance:
+        if not self.kind.rules.counts_as_sale:
             raise IllegalOrderTransition(
                 "An old debt has no items. Correct its amount instead.", status=self.status.value
             )

@@ -31,7 +31,7 @@ class OpeningBalance(Settlement):
         self.lines = (_debt_line(name, amount),)
         self.is_opening_balance = True
         self.is_recorded = True
-        self.is_silent = True
+        self.is_silent = not self.kind.rules.notifies
         self.number = number
         self.confirmed_at = at
         self.status = OrderStatus.CONFIRMED

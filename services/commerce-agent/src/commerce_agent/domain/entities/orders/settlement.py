@@ -154,9 +154,13 @@ class Settlement(OrderState):
         return OrderStatus(self.fulfilment_status.value) if self.runs_unpaid and started else None
 
     @property
+    def _has_no_deadline(self) -> bool:
+        return self.is_on_credit or not self.kind.rules.expires
+
+    @property
     def is_held_for_proof(self) -> bool:
         """True if only a waiting proof keeps the reservation from ending."""
-        is_kept = self.is_on_credit or self.is_recorded or self.unpaid_progress is not None
+        is_kept = self._has_no_deadline or self.unpaid_progress is not None
         has_no_end = self.holds_stock and self.expires_at is None
         return self.proof_at is not None and has_no_end and not is_kept
 
@@ -259,7 +263,7 @@ class Settlement(OrderState):
                     "an order that is %(status)s has no reserved stock", status=self.status.value
                 )
             )
-        if (self.is_on_credit or self.is_recorded) and self.called_off is None:
+        if self._has_no_deadline and self.called_off is None:
             return
         self.expires_at = until
         self._record(OrderHoldExtended(**self._event_fields(at), expires_at=until))
@@ -554,7 +558,7 @@ class Settlement(OrderState):
             self.due_at = self.rest_asked_at = None
             if self.called_off is None or self.expires_at is None:
                 is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
-                expires = not (is_begun or self.is_recorded)
+                expires = self.kind.rules.expires and not is_begun
                 self.expires_at = self.reservation_start(at) + hold if expires else None
         self._record(
             OrderReopened(

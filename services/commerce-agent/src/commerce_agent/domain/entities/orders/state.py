@@ -22,6 +22,7 @@ from commerce_agent.domain.value_objects.orders.corrections import RequestedCorr
 from commerce_agent.domain.value_objects.orders.deals import Deal, DealStatus
 from commerce_agent.domain.value_objects.orders.due_date import DueDate
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay, not_before
+from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Adjustments, Refunds
@@ -106,11 +107,11 @@ class OrderState(Aggregate):
     recap_due_since: datetime | None = None
     """When staff set a price or decided a deal, until a recap has told the customer."""
     is_recorded: bool = False
-    """Staff agreed the sale with the customer themselves, so it does not expire."""
+    """The mark of `SaleKind.RECORDED`. An opening balance has it too."""
     is_silent: bool = False
     """The customer gets only the messages about it that staff ask for."""
     is_opening_balance: bool = False
-    """It stands for a debt from before the shop's books, which is neither a sale nor profit."""
+    """The mark of `SaleKind.OPENING_BALANCE`."""
     approval_requested_at: datetime | None = None
     """Since when the customer's yes waits for staff. A change to the recap ends the wait."""
     needs_prepayment: bool = False
@@ -125,6 +126,20 @@ class OrderState(Aggregate):
     """True while it is placed and handed over in one step. Only its events store this."""
     is_beside_basket: bool = field(default=False, init=False)
     """True while it is placed for a customer who may keep another draft. It is not stored."""
+
+    @property
+    def kind(self) -> SaleKind:
+        """How the order came about. `of_kind` reads the same marks in SQL.
+
+        A sale at the counter is over once it is placed, and is then read as one that staff made.
+        """
+        if self.is_opening_balance:
+            return SaleKind.OPENING_BALANCE
+        if self.is_recorded:
+            return SaleKind.RECORDED
+        if self.at_counter:
+            return SaleKind.TAB if self.collect_later else SaleKind.COUNTER
+        return SaleKind.STAFF if self.asked_in is None else SaleKind.CHAT
 
     @property
     def waiting_deal(self) -> Deal | None:

@@ -16,7 +16,7 @@ def by_age(orders: Iterable[Order]) -> list[Order]:
     return sorted(
         orders,
         key=lambda order: (
-            not order.is_opening_balance,
+            order.kind.rules.counts_as_sale,
             order.confirmed_at or order.created_at,
             order.id,
         ),

@@ -28,6 +28,7 @@ from commerce_agent.infrastructure.persistence.conversations.trial import (
     TEST_CHANNELS,
     not_test_customer,
 )
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
 from shared.channels.capabilities import kinds_with
 from shared.channels.errors import SendHeld
 from shared.kernel.ids import ChannelId, SendId
@@ -41,7 +42,7 @@ HAS_CONSENT: Final = (
     f" AND {_IS_NOT_PRIVATE})"
 )
 IS_PAID: Final = (
-    f"o.status IN ({sql_list(PAID_STATUSES)}) AND NOT o.is_test AND NOT o.is_opening_balance"
+    f"o.status IN ({sql_list(PAID_STATUSES)}) AND NOT o.is_test AND {counts_as_sale_sql('o')}"
 )
 
 _CHATS: Final = "conversations c WHERE c.tenant_id = :tenant AND c.customer_id = k.id"

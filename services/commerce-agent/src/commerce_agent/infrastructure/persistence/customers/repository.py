@@ -18,6 +18,7 @@ from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.customers.erasure import erase_customer_data
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
 from commerce_agent.infrastructure.persistence.tables import customer_aliases, customers
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ConversationId, TenantId
@@ -92,7 +93,7 @@ _COUNT_ORDERS = text(
                               WHERE kind <> 'waived') END), 0)
         FROM orders o, LATERAL (SELECT adjustments -> 'exchange_of' IS NULL) exchange (is_sale)
         WHERE tenant_id = :tenant AND customer_id = :customer AND NOT is_test
-          AND NOT is_opening_balance
+          AND {counts_as_sale_sql("o")}
           AND (status IN ({sql_list(PAID_STATUSES)}) OR (status = 'confirmed' AND NOT is_sale)))
     WHERE tenant_id = :tenant AND id = :customer
     """  # noqa: S608 - constants

@@ -56,6 +56,7 @@ from commerce_agent.infrastructure.persistence.orders.repository import (
     select_replacement,
     with_lines,
 )
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import COUNTS_AS_SALE
 from commerce_agent.infrastructure.persistence.orders.tables import HAS_RECIPIENT, orders
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import UNSETTLED, payments
@@ -117,7 +118,7 @@ async def order_conditions(
     if not which.include_tests:
         conditions.append(~orders.c.is_test)
     if not which.include_opening_balances:
-        conditions.append(~orders.c.is_opening_balance)
+        conditions.append(COUNTS_AS_SALE)
     if which.only_tests:
         conditions.append(orders.c.is_test)
     if which.first_day or which.last_day:
@@ -306,7 +307,7 @@ class SqlOrderOverviews(SqlQueries):
         latest_totals = (
             select(orders.c.total)
             .where(orders.c.tenant_id == tenant_id, orders.c.confirmed_at.is_not(None))
-            .where(~orders.c.is_test, ~orders.c.is_opening_balance, orders.c.total > 0)
+            .where(~orders.c.is_test, COUNTS_AS_SALE, orders.c.total > 0)
             .order_by(orders.c.confirmed_at.desc())
         )
         on_offer = select(variants.c.price * variants.c.steps_per_unit).where(

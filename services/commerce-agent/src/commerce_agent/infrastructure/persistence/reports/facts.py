@@ -10,6 +10,7 @@ from commerce_agent.application.ports.conversations.message_store import EARLIER
 from commerce_agent.application.ports.reports import RESPONSE_LIMITS_SECONDS
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_UP_FIGURES
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
 from commerce_agent.infrastructure.persistence.reports.order_facts import ORDER_FIGURES
 from commerce_agent.infrastructure.persistence.reports.return_facts import RETURN_FIGURES
 from commerce_agent.infrastructure.persistence.tables import MET_SILENCE_SQL
@@ -102,7 +103,7 @@ _CHATS = f"""
             FROM orders o, LATERAL (SELECT a.day = CAST(
                 coalesce(o.confirmed_at, o.created_at) AT TIME ZONE :zone AS date) AS is_of_day) d
             WHERE o.tenant_id = :tenant AND o.customer_id = a.customer_id AND NOT o.is_test
-              AND o.adjustments -> 'exchange_of' IS NULL AND NOT o.is_opening_balance
+              AND o.adjustments -> 'exchange_of' IS NULL AND {counts_as_sale_sql("o")}
               AND o.created_at < a.asked_at + interval '25 hours'
               AND (is_of_day OR a.day = CAST(o.created_at AT TIME ZONE :zone AS date))
         ) o, LATERAL (VALUES

@@ -19,6 +19,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.services.ai_modes import may_model_read
 from commerce_agent.domain.services.text.message_text import as_typed
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import COUNTS_AS_SALE
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.reports.tables import lost_sales
 from commerce_agent.infrastructure.persistence.tables import turn_steps, turns
@@ -94,7 +95,7 @@ async def _read(uow: SqlUnitOfWork, conversation: Conversation) -> QuietChat | N
     theirs = (
         select(orders.c.status, orders.c.subtotal, orders.c.confirmed_at)
         .filter_by(tenant_id=tenant.id, customer_id=conversation.customer_id, is_test=False)
-        .filter_by(is_opening_balance=False)
+        .where(COUNTS_AS_SALE)
         .where(func.coalesce(orders.c.confirmed_at, orders.c.updated_at) >= since)
         # An exchange, or an unfinished change of an order, is no new sale.
         .where(~orders.c.adjustments.has_key("exchange_of"))

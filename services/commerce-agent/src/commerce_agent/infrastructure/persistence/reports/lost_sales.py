@@ -23,6 +23,7 @@ from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.application.services.reports.lost_sales import CHAT_SPAN, COMEBACK_TIME
 from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
 from commerce_agent.domain.value_objects.reports.period import Period
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import COUNTS_AS_SALE
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.reports.order_facts import bounds
 from commerce_agent.infrastructure.persistence.reports.tables import lost_sales, report_facts
@@ -39,7 +40,7 @@ _IS_WON_BACK = (
         _order.tenant_id == _lost.tenant_id,
         _order.customer_id == conversations.c.customer_id,
         ~_order.is_test,
-        ~_order.is_opening_balance,
+        COUNTS_AS_SALE,
         _order.confirmed_at >= _lost.at - CHAT_SPAN,
         or_(_order.created_at <= _lost.at + COMEBACK_TIME, _order.replaces.is_not(None)),
         or_(

@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import CompoundSelect, func, select, union
 
 from commerce_agent.domain.value_objects.reports.period import Period
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
 from commerce_agent.infrastructure.persistence.payments.tables import ledger_entries, payments
 from commerce_agent.infrastructure.persistence.reports.profit_facts import (
     LOST_GOODS,
@@ -207,7 +208,7 @@ was withheld from the deposit is an expense, so it is income too, unless the sho
 _OPENING_BALANCES = """
     SELECT m.id, m.at, f.metric, m.currency, m.amount
     FROM moves m, (VALUES ('unapplied'), ('opening_balances')) f (metric)
-    WHERE m.id IN (SELECT id FROM sold WHERE is_opening_balance)
+    WHERE m.id IN (SELECT id FROM sold WHERE NOT counts_as_sale)
       AND (f.metric = 'unapplied' OR m.metric <> 'unapplied')
 """
 """The only figures of an opening balance. Its money pays no sale, so it is a part of the unapplied
@@ -218,7 +219,7 @@ ORDER_FIGURES: Final = f"""
         SELECT o.* FROM changed, LATERAL (
             SELECT id, currency, total, confirmed_at, subtotal, charges, included_charges, refunds,
                    write_offs, earlier_bills, adjustments -> 'exchange_of' IS NULL AS is_sale,
-                   is_opening_balance,
+                   {counts_as_sale_sql("orders")} AS counts_as_sale,
                    is_reversed, fulfilment_status IN ('shipped', 'delivered') AS has_left,
                    (SELECT coalesce(books_since, '-infinity') FROM tenants
                     WHERE id = :tenant) AS books_since,
@@ -249,7 +250,7 @@ ORDER_FIGURES: Final = f"""
         UNION ALL {_KEPT_DEPOSITS}
     ), order_figures AS (
         SELECT * FROM all_figures
-        WHERE id NOT IN (SELECT id FROM sold WHERE is_opening_balance)
+        WHERE id NOT IN (SELECT id FROM sold WHERE NOT counts_as_sale)
           AND (metric NOT IN ('orders_placed', 'orders_paid', 'method_orders')
                OR id IN (SELECT id FROM sold WHERE is_sale))
         UNION ALL {_OPENING_BALANCES}

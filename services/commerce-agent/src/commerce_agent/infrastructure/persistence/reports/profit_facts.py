@@ -3,6 +3,7 @@
 from typing import Final
 
 from commerce_agent.domain.entities.expense import ExpenseCategory
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
 from commerce_agent.infrastructure.persistence.reports.return_facts import (
     ARRIVED,
     LINES,
@@ -145,7 +146,7 @@ UNPAID_SALES: Final = f"""
             WHEN paid > 0 AND EXISTS (
                 SELECT FROM sale_entries WHERE tenant_id = :tenant AND order_id = orders.id
                   AND kind = 'completed' OFFSET 0) THEN 'paid_before' END AS stage
-        FROM orders WHERE tenant_id = :tenant AND NOT is_test AND NOT is_opening_balance
+        FROM orders WHERE tenant_id = :tenant AND NOT is_test AND {counts_as_sale_sql("orders")}
           AND (is_on_credit OR awaits_cash OR awaits_remittance) OFFSET 0
     ) o, LATERAL (
         SELECT coalesce(sum(amount), 0)

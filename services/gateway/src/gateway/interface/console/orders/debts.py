@@ -18,6 +18,7 @@ from commerce_agent.domain.entities.orders.settlement import REST_TERM
 from commerce_agent.domain.services.payments.debts import outstanding_of
 from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
@@ -93,7 +94,7 @@ async def correction_dialog(
 ) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     order = await orders.get(view.tenant_id, order_id)
-    if not order.is_opening_balance:
+    if order.kind is not SaleKind.OPENING_BALANCE:
         raise OrderNotFound
     return view.fragment("console/customers/correct_opening_balance.html", order=order)
 

@@ -34,6 +34,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from gateway.domain.entities.api_key import Right, Scope
@@ -224,12 +225,12 @@ async def _opening(
     form = await starting_form(view, customer_id, delivery, may_pick_up=shipping.pick_up)
     if replaced:
         form.replaces = replaced.id
-        form.is_recorded = replaced.is_recorded
+        form.is_recorded = replaced.kind is SaleKind.RECORDED
         form.starts_silent = replaced.is_silent
     if basket and source is basket and basket.shown:
         form.basket = basket.id
     form.drops_basket = bool(basket and basket.lines and source is not basket and not replaced)
-    if replaced and replaced.is_recorded:
+    if replaced and replaced.kind is SaleKind.RECORDED:
         form.payment_method = replaced.payment_method
     elif not payment.is_link_only:
         method = source.payment_method if source else None

@@ -23,6 +23,7 @@ from commerce_agent.infrastructure.persistence.courier_payouts.parcels import (
 from commerce_agent.infrastructure.persistence.money_accounts.tables import money_accounts
 from commerce_agent.infrastructure.persistence.orders.conditions import SENT
 from commerce_agent.infrastructure.persistence.orders.receivables import IS_OWED, is_overdue
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import EXPIRES
 from commerce_agent.infrastructure.persistence.orders.tables import HAS_PAYMENT_QUESTION, orders
 from commerce_agent.infrastructure.persistence.payments.tables import (
     UNSETTLED,
@@ -277,7 +278,7 @@ UNPAID_SALES: Final = WorkKind(
     items=items_of(
         orders,
         sql("status = 'confirmed'"),
-        orders.c.is_recorded,
+        ~EXPIRES,
         ~(orders.c.is_on_credit | orders.c.awaits_cash) | orders.c.awaits_deposit,
         orders.c.proof_at.is_(None),
         opened_at=orders.c.confirmed_at,

@@ -1,0 +1,55 @@
+"""The kinds of sale, and the one table of their rules."""
+
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import Final
+
+
+@dataclass(frozen=True, slots=True)
+class SaleRules:
+    expires: bool
+    """Unpaid, it loses its stock at a deadline."""
+    notifies: bool
+    """The customer gets messages about it from the start, unless staff make it silent."""
+    is_packed: bool
+    """It is work for packing as soon as it may be sent, and can become overdue."""
+    counts_as_sale: bool
+    """It has goods, and counts in sales, profit and the customer's purchases."""
+    takes_limits: bool
+    """The shop's limit on the quantity of a line applies."""
+    takes_charges: bool
+    """The shop's payment terms apply: its methods, their fees and its limit of unpaid orders."""
+
+
+class SaleKind(StrEnum):
+    """How an order came about. `Order.kind` derives it."""
+
+    CHAT = "chat"
+    """The customer said yes to a recap in the chat."""
+    STAFF = "staff"
+    """Staff or a program placed it, on the shop's terms."""
+    COUNTER = "counter"
+    """It is paid and handed over as it is placed."""
+    TAB = "tab"
+    """It is handed over as it is placed, and paid later."""
+    RECORDED = "recorded"
+    """Staff agreed it with the customer themselves, on their own terms."""
+    OPENING_BALANCE = "opening_balance"
+    """A debt from before the shop's books."""
+
+    @property
+    def rules(self) -> SaleRules:
+        return _RULES[self]
+
+
+# fmt: off
+_RULES: Final = {
+    #                                   expires notifies packed sale   limits charges
+    SaleKind.CHAT:            SaleRules(True,   True,    True,  True,  True,  True),
+    SaleKind.STAFF:           SaleRules(True,   True,    True,  True,  True,  True),
+    SaleKind.COUNTER:         SaleRules(False,  True,    False, True,  True,  False),
+    SaleKind.TAB:             SaleRules(False,  False,   False, True,  True,  False),
+    SaleKind.RECORDED:        SaleRules(False,  True,    False, True,  False, False),
+    SaleKind.OPENING_BALANCE: SaleRules(False,  False,   False, False, False, False),
+}
+# fmt: on
