@@ -3,7 +3,16 @@
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
-from ai_platform.audit import books, cod, delivery, orders, payment_methods, payments, vouchers
+from ai_platform.audit import (
+    books,
+    cod,
+    delivery,
+    orders,
+    payment_methods,
+    payments,
+    proposals,
+    vouchers,
+)
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
 from commerce_agent.application.services.notifications.orders import OrderNotifier
@@ -16,7 +25,7 @@ from shared.messaging.port import Queue
 from tests.support import rows
 from tests.support.gateway.packing import PackingShop
 
-_AREAS = (orders, payments, payment_methods, books, vouchers, delivery, cod)
+_AREAS = (orders, payments, payment_methods, books, vouchers, delivery, cod, proposals)
 
 
 class CorrectingShop(PackingShop):
@@ -108,13 +117,7 @@ class CorrectingShop(PackingShop):
         return news
 
     async def audit(self):
-        bounds = Bounds(faults_until=datetime(2999, 1, 1, tzinfo=UTC))
-        rules = [rule for area in _AREAS for rule in area.RULES]
-        async with self.db.admin() as connection:
-            found = await audit_database(
-                connection, bounds=bounds, rules=rules, tenants=[self.shop.id]
-            )
-        return [str(each) for each in found]
+        return await audit_books(self.db, self.shop)
 
 
 def rupiah(amount):
@@ -129,3 +132,12 @@ def lines(order):
     return [
         (each["sku"], each["quantity"], each["unit_price"]["amount"]) for each in order["lines"]
     ]
+
+
+async def audit_books(db, shop):
+    """Return the audit's findings on a shop's orders, money and stock."""
+    bounds = Bounds(faults_until=datetime(2999, 1, 1, tzinfo=UTC))
+    rules = [rule for area in _AREAS for rule in area.RULES]
+    async with db.admin() as connection:
+        found = await audit_database(connection, bounds=bounds, rules=rules, tenants=[shop.id])
+    return [str(each) for each in found]

@@ -146,12 +146,14 @@ class WorkShop(PackingShop):
             await uow.commit()
         return proposal.id
 
-    async def proposed_order(self, chat=None, *, quantity=2, price=None, quoted_ids=(), **fields):
+    def sale(self, quantity=2, price=None, **fields):
         ids = {name: UUID(value) for name, value in self._items["GAMIS-M"].items()}
         line = ProposedLine(name="Gamis M", quantity=quantity, agreed_price=price, **ids)
         fields = {"delivery": PICK_UP, "agreed_at": utc_now() - timedelta(hours=2)} | fields
-        content = ProposedOrder(lines=(line,), **fields)
-        return await self.propose(chat or await self.chat(), content, quoted_ids)
+        return ProposedOrder(lines=(line,), **fields)
+
+    async def proposed_order(self, chat=None, *, quoted_ids=(), **fields):
+        return await self.propose(chat or await self.chat(), self.sale(**fields), quoted_ids)
 
     async def ticket(self):
         chat = await self.chat()

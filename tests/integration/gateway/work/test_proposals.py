@@ -1,112 +1,24 @@
 """Staff record a proposal once, with their own rights and without a message to the customer."""
 
 import asyncio
-from datetime import timedelta
-from urllib.parse import unquote
 from uuid import UUID
 
 import pytest
-import pytest_asyncio
 
-from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.notifications.orders import OrderNotifier
-from commerce_agent.domain.entities.proposals.content import ProposedPayment, ProposedReply
-from commerce_agent.domain.entities.proposals.proposal import (
-    PossibleDuplicate,
-    ProposalTotalChanged,
-)
-from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
+from commerce_agent.domain.entities.proposals.content import ProposedReply
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.retention import SqlRetention
 from shared.kernel.clock import utc_now
-from shared.kernel.money import Money
-from shared.messaging.port import Queue
-from shared.messaging.rows import QueueRows
 from tests.support import rows
 from tests.support.browser import open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
+from tests.support.gateway.proposals import PAGE, rp
+from tests.support.gateway.proposals import sale as sale
 from tests.support.gateway.served import served
-from tests.support.gateway.work import ACCOUNT, Unheard, lines_of, send_proof
-
-PAGE = "/console/proposals"
-
-
-def rp(amount):
-    return Money(amount, "IDR")
-
-
-class Sale:
-    """One customer's chat, whose proposals the owner decides in the console."""
-
-    def __init__(self, http, work, owner, chat, customer):
-        self.http = http
-        self.work = work
-        self.owner = owner
-        self.chat = chat
-        self.customer = customer
-        self.paid_at = utc_now() - timedelta(hours=1)
-        self.database = work.uow.args[0]
-
-    async def order(self, **fields):
-        return await self.work.proposed_order(self.chat, **fields)
-
-    async def payment(self, order_id, amount=None, method="cash", before=0, quoted_ids=()):
-        content = ProposedPayment(
-            order_id=UUID(str(order_id)),
-            amount=amount and rp(amount),
-            method=method and ManualMethod(method),
-            paid_at=self.paid_at,
-            paid_before=rp(before),
-        )
-        return await self.work.propose(self.chat, content, quoted_ids)
-
-    async def by_hand(self, quantity=2):
-        items = [self.work._items["GAMIS-M"] | {"quantity": quantity}]
-        body = {"customer_id": self.customer, "items": items, "payment_method": "bank_transfer"}
-        return await self.work.must(
-            "POST", "/orders/place", body | {"delivery": {"method": "pick_up"}}
-        )
-
-    async def tap(self, proposal, action="accept", member=None, **form):
-        """Return "done", or the code of the refusal."""
-        url = f"{PAGE}/{proposal}/{action}"
-        response = await self.http.post(url, data=form, headers=member or self.owner)
-        if "x-done" not in response.headers:
-            return response.json()["code"]
-        redrawn = {each.message: each.code for each in (PossibleDuplicate, ProposalTotalChanged)}
-        return redrawn.get(unquote(response.headers["x-done"]), "done")
-
-    async def page(self, url=PAGE):
-        return await text_of(self.http, url, self.owner)
-
-    async def stored(self, table, columns):
-        query = f"SELECT {columns} FROM {table} WHERE tenant_id = $1 ORDER BY id"
-        found = await self.work.db.fetch(query, self.work.shop.id)
-        return [tuple(row) if len(row) > 1 else row[0] for row in found]
-
-    async def books(self):
-        return await self.stored("orders", "total, paid")
-
-    async def run_tasks(self):
-        handlers = {"order.notice": OrderNotifier, "order.follow_up": OrderFollowUp}
-        await self.work.db.execute(
-            "UPDATE queue_messages SET available_at = platform_now() WHERE kind = 'order.follow_up'"
-        )
-        queue = QueueRows(self.database, lease=timedelta(seconds=30))
-        while claims := (await queue.claim_due(Queue.CRM_TASKS, 100)).claims:
-            for claim in claims:
-                if claim.kind in handlers and claim.tenant_id == self.work.shop.id:
-                    await handlers[claim.kind](self.work.uow, Unheard()).handle(claim)
-
-
-@pytest_asyncio.fixture(loop_scope="session")
-async def sale(http, work, owner):
-    customer = await work.customer()
-    chat = await work.chat({"customer_id": customer})
-    await rows.an_inbound(work.db, chat)
-    return Sale(http, work, owner, chat, customer)
+from tests.support.gateway.work import ACCOUNT, lines_of, send_proof
 
 
 @pytest.mark.quick
@@ -246,12 +158,17 @@ async def test_a_payment_waits_for_a_proposed_change_of_its_order(sale):
 
 
 @pytest.mark.parametrize(
-    ("by_hand", "outcome"),
-    [(None, "proposal_decided"), (50_000, "proposal_decided"), (30_000, "possible_duplicate")],
+    ("by_hand", "method", "outcome"),
+    [
+        (None, "cash", "proposal_decided"),
+        (50_000, "bank_transfer", "proposal_decided"),
+        (50_000, "cash", "possible_duplicate"),
+        (30_000, "bank_transfer", "possible_duplicate"),
+    ],
 )
-async def test_money_recorded_by_hand_is_not_booked_again(sale, by_hand, outcome):
+async def test_money_recorded_by_hand_is_not_booked_again(sale, by_hand, method, outcome):
     order = await sale.by_hand()
-    payment = await sale.payment(order["id"], 50_000)
+    payment = await sale.payment(order["id"], 50_000, method)
     await sale.work.pay(order, by_hand)
     await sale.run_tasks()
 
@@ -344,7 +261,7 @@ async def test_a_transfer_that_was_rounded_up_takes_one_tap(sale, work):
 
 async def test_too_much_money_is_edited_in_the_usual_dialog(sale):
     payment = await sale.payment((await sale.by_hand())["id"], 250_000)
-    assert await sale.tap(payment) == "amount_too_high"
+    assert "Rp50.000 too much stays" in await sale.page()
     assert 'value="250.000"' in await sale.page(f"{PAGE}/{payment}/payment")
 
     taps = [await sale.tap(payment, "payment", method="qris", amount="200000") for _ in range(2)]
@@ -460,31 +377,12 @@ async def test_she_clears_the_page_and_edits_a_reply_on_a_phone(sale, work, owne
     assert (await sale.books())[0] == (180_000, 180_000)
 
 
-async def test_a_slip_in_her_sum_can_be_recorded_as_she_said_it(sale):
-    order = await sale.order(stated_total=rp(190_000))
-    payment = await sale.payment(order)
-    assert "Record Rp190.000, as in the chat" in await sale.page()
-
-    assert await sale.tap(order, total=200_000, stated_total=150_000) != "done"
-    assert await sale.tap(order, total=200_000, stated_total=190_000) == "done"
-    assert await sale.tap(payment) == "done"
-    assert await sale.books() == [(190_000, 190_000)]
-
-
 async def test_the_page_links_a_chat_that_could_not_be_read(sale):
     await sale.work.db.execute(
         "UPDATE conversations SET reading_due_at = now() - interval '1 hour' WHERE tenant_id = $1",
         sale.work.shop.id,
     )
     assert "The AI could not read these chats" in await sale.page()
-
-
-async def test_she_can_say_that_the_goods_are_gone(sale):
-    order = await sale.order()
-    payment = await sale.payment(order)
-    assert await sale.tap(order, is_handed_over=True) == "done"
-    assert await sale.tap(payment) == "done"
-    assert await sale.stored("orders", "status") == ["delivered"]
 
 
 async def test_an_edit_is_refused_while_the_chat_goes_on(sale):

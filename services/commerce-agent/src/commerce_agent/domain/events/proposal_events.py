@@ -25,3 +25,15 @@ class ProposalClosed(ProposalEvent):
 
     actor: str = ""
     """The member who recorded its order or payment."""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class ProposalAsked(ProposalCreated):
+    """A question has its own events, because a program may accept every new proposal."""
+
+    name: ClassVar[str] = "proposal.asked"
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class ProposalAnswered(ProposalClosed):
+    name: ClassVar[str] = "proposal.answered"

@@ -8,7 +8,7 @@ from uuid import UUID
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.proposal import Proposal
-from commerce_agent.domain.value_objects.ids import CustomerId, ProposalId, VariantId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProposalId, VariantId
 from shared.kernel.ids import ConversationId
 
 
@@ -43,6 +43,16 @@ class ProposalRepository(Protocol):
 
     async def orders_since(self, customer_id: CustomerId, since: datetime) -> Sequence[Order]:
         """Read a customer's placed orders that were not cancelled, oldest first, without locks."""
+        ...
+
+    async def debts_of(self, customer_id: CustomerId) -> Sequence[Order]:
+        """Read the orders that a customer's money can pay, oldest first, without locks."""
+        ...
+
+    async def receipts_since(
+        self, customer_id: CustomerId, since: datetime, *, order_id: OrderId | None
+    ) -> Sequence[Payment]:
+        """Read the money that was booked for a customer, or for an order, without locks."""
         ...
 
     async def walk_in_sales(

@@ -1,9 +1,8 @@
 """Compares a chat's proposals with the books, so that no sale or money is recorded twice."""
 
 from collections import Counter
-from collections.abc import Iterable, Sequence, Set
+from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass
-from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
@@ -24,8 +23,14 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalStatus,
 )
 from commerce_agent.domain.events.proposal_events import ProposalClosed, ProposalCreated
+from commerce_agent.domain.services.bank_lines.candidates import SEARCHED_WITHIN
+from commerce_agent.domain.services.proposals.same_money import (
+    find_same_money,
+    is_entry_of,
+    is_settled,
+    unspoken_for,
+)
 from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
-from shared.kernel.money import Money
 
 _MAX_SIMILAR: Final = 3
 
@@ -40,6 +45,8 @@ class InBooks:
     """The orders or receipts that may be the same. Only staff can tell."""
     order: Order | None = None
     """The order of a payment, once it is recorded."""
+    debts: Sequence[Order] = ()
+    """The orders that a payment's customer has yet to pay, oldest first."""
 
 
 async def find_in_books(uow: UnitOfWork, proposal: Proposal, customer_id: CustomerId) -> InBooks:
@@ -50,10 +57,7 @@ async def find_in_books(uow: UnitOfWork, proposal: Proposal, customer_id: Custom
     recorded = await uow.proposals.recorded_ids(proposal.conversation_id)
     if isinstance(content, ProposedOrder):
         return await _find_order(uow, content, customer_id, taken=set(recorded.values()))
-    order = await uow.proposals.current_order(recorded.get(content.order_id, content.order_id))
-    if order is None:
-        return InBooks()
-    return await _find_payment(uow, content, order, taken=set(recorded.values()))
+    return await _find_money(uow, proposal, content, customer_id, recorded)
 
 
 async def close_recorded(uow: UnitOfWork, conversation: Conversation) -> None:
@@ -92,8 +96,8 @@ def in_recording_order(proposals: Iterable[Proposal]) -> list[Proposal]:
         match proposal.content:
             case ProposedOrder(agreed_at=agreed_at):
                 return 0, agreed_at
-            case ProposedPayment(paid_at=paid_at, amount=amount):
-                return 1, amount is None, paid_at
+            case ProposedPayment(order_id=order_id, amount=amount, paid_at=paid_at):
+                return 1, order_id is None, amount is None, paid_at
         return 2, proposal.created_at
 
     return sorted(proposals, key=position)
@@ -133,20 +137,31 @@ def _has_same_goods(order: Order, proposed: ProposedOrder) -> bool:
     return not any(units.values())
 
 
-async def _find_payment(
-    uow: UnitOfWork, proposed: ProposedPayment, order: Order, *, taken: Set[UUID]
+async def _find_money(
+    uow: UnitOfWork,
+    proposal: Proposal,
+    proposed: ProposedPayment,
+    customer_id: CustomerId,
+    recorded: Mapping[UUID, UUID],
 ) -> InBooks:
-    if order.status.is_paid:
+    """Compare a payment with all of its customer's money, whichever orders that has paid."""
+    order = None
+    if proposed.order_id is not None:
+        order = await uow.proposals.current_order(
+            recorded.get(proposed.order_id, proposed.order_id)
+        )
+    debts = await uow.proposals.debts_of(customer_id)
+
+    since = proposed.paid_at - SEARCHED_WITHIN
+    receipts = await uow.proposals.receipts_since(
+        customer_id, since, order_id=order.id if order else None
+    )
+    decided = await uow.proposals.of_conversation(proposal.conversation_id, closed_since=since)
+    tenant = await uow.tenants.get(proposal.tenant_id)
+    same = find_same_money(proposal, unspoken_for(proposal, receipts, decided), tenant)
+
+    if order is not None and same.certain and is_entry_of(proposed, order, same.certain):
+        return InBooks(is_recorded=True, recorded_as=same.certain.id, order=order)
+    if order is not None and is_settled(proposed, order, same, debts):
         return InBooks(is_recorded=True, order=order)
-    has_new_money = order.paid > proposed.paid_before.amount
-    similar = []
-    for receipt in await uow.payments.receipts_of(order.id):
-        if receipt.id in taken or not receipt.status.has_money:
-            continue
-        is_equal = proposed.amount == Money(receipt.balance.captured, order.currency)
-        delay = (receipt.paid_at or receipt.created_at) - proposed.paid_at
-        if is_equal and has_new_money and timedelta(0) <= delay <= SAME_OCCASION:
-            return InBooks(is_recorded=True, recorded_as=receipt.id, order=order)
-        if is_equal or delay >= -SAME_OCCASION or receipt.created_at >= proposed.paid_at:
-            similar.append(receipt)
-    return InBooks(similar=similar, order=order)
+    return InBooks(similar=same.similar, order=order, debts=debts)

@@ -18,11 +18,19 @@ from commerce_agent.application.services.conversations.recorded_proposals import
 from commerce_agent.application.services.message_parts import text_parts
 from commerce_agent.application.services.notifications.confirmations import send_confirmation
 from commerce_agent.application.services.orders.changes import OrderChanges
+from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.application.services.proposals.orders import new_order
-from commerce_agent.application.services.proposals.reviews import ProposalReview, ProposalReviews
+from commerce_agent.application.services.proposals.payments import (
+    book_plan,
+    choose_plan,
+    lock_dues,
+    require_same_dues,
+)
+from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
+from commerce_agent.application.services.proposals.reviews import ProposalReviews
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
@@ -34,6 +42,7 @@ from commerce_agent.domain.entities.proposals.content import (
 from commerce_agent.domain.entities.proposals.proposal import (
     PossibleDuplicate,
     Proposal,
+    ProposalAsks,
     ProposalDecided,
     ProposalNotFound,
     ProposalOutdated,
@@ -42,6 +51,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalTotalChanged,
 )
 from commerce_agent.domain.services.payments.near_amounts import near_due_now
+from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId, UserId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.ids import TenantId
@@ -63,12 +73,19 @@ class Acceptance:
     """For a payment whose chat does not name one."""
     paid_into: str | None = None
     notify: bool = False
-    is_handed_over: bool = False
-    """The customer has the goods, although the chat does not say so."""
-    as_stated: bool = False
-    """Record the lower total that the chat names."""
+    terms: OtherTerms | None = None
+    use: PaymentUse | None = None
+    """``None`` for a payment's first plan."""
+    amount: Money | None = None
+    """A payment's amount, if staff correct the proposed one."""
+    questions: bool = True
+    """As in `ProposalReviews.of_chat`."""
     corrects_stock: bool = False
     """As in `NewOrder`."""
+
+    def method_of(self, proposed: ProposedPayment) -> ManualMethod | None:
+        """Return the chat's method. Staff who correct the amount may correct that too."""
+        return self.method if self.amount else proposed.method or self.method
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,13 +105,20 @@ class ProposalService:
         return proposal
 
     async def review(
-        self, tenant_id: TenantId, proposal_id: ProposalId, *, corrects_stock: bool = False
+        self,
+        tenant_id: TenantId,
+        proposal_id: ProposalId,
+        *,
+        corrects_stock: bool = False,
+        questions: bool = True,
     ) -> ProposalReview:
-        """Raises `ProposalNotFound`, `ProposalOutdated`, `ProposalDecided`."""
+        """Raises `ProposalNotFound`, `ProposalOutdated`, `ProposalDecided`, `ProposalAsks`."""
         proposal = await self.get(tenant_id, proposal_id)
         proposal.require_open()
+        if proposal.asks and not questions:
+            raise ProposalAsks
         reviews = await self.reviews.of_chat(
-            tenant_id, proposal.conversation_id, corrects_stock=corrects_stock
+            tenant_id, proposal.conversation_id, corrects_stock=corrects_stock, questions=questions
         )
         for review in reviews:
             if review.proposal.id == proposal_id:
@@ -113,15 +137,15 @@ class ProposalService:
             ProposalTotalChanged: the total is not the one that staff saw.
             As `StaffOrderService.place` and `ManualPaymentService.record` do.
         """
-        review = await self.review(tenant_id, proposal_id, corrects_stock=acceptance.corrects_stock)
-        if acceptance.as_stated and review.as_stated:
-            review = review.as_stated
+        review = await self.review(
+            tenant_id,
+            proposal_id,
+            corrects_stock=acceptance.corrects_stock,
+            questions=acceptance.questions,
+        )
+        review = _as_chosen(review, acceptance)
         content = review.proposal.content
-        if acceptance.is_handed_over and isinstance(content, ProposedOrder):
-            content = replace(content, is_handed_over=True)
-            review = replace(review, proposal=replace(review.proposal, content=content))
-        named = content.method if isinstance(content, ProposedPayment) else None
-        method = named or acceptance.method
+        method = acceptance.method_of(content) if isinstance(content, ProposedPayment) else None
         acceptance.authorize(review, method)
         if review.obstacle is not None:
             raise review.obstacle
@@ -135,10 +159,28 @@ class ProposalService:
             case ProposedReply():
                 return await self._send(review.proposal, content, acceptance)
 
-    async def dismiss(
-        self, tenant_id: TenantId, proposal_id: ProposalId, *, same_as: UUID | None = None
+    async def accept_with_order(
+        self, tenant_id: TenantId, payment_id: ProposalId, acceptance: Acceptance
     ) -> Proposal:
-        """Close a proposal without recording it. A new order's proposed payments end with it.
+        """Book a payment by the acceptance of its order, unless it would pay anything else.
+
+        Raises as `accept` does.
+        """
+        of_payment = replace(acceptance, expected_total=None, distinct_from=(), questions=False)
+        return await self.accept(tenant_id, payment_id, of_payment)
+
+    async def dismiss(
+        self,
+        tenant_id: TenantId,
+        proposal_id: ProposalId,
+        *,
+        same_as: UUID | None = None,
+        questions: bool = True,
+    ) -> Proposal:
+        """Close a proposal without recording it.
+
+        A new order's proposed payments end with it. With ``questions``, one that names its amount
+        stays, as money for no known order.
 
         ``same_as`` is the similar order or receipt that stands for it. The payments then go to
         that order. Raises `PossibleDuplicate` for any other id, and as `review` does.
@@ -159,7 +201,7 @@ class ProposalService:
             elif same_as is not None:
                 raise PossibleDuplicate
             else:
-                await _dismiss(uow, proposal, at=at)
+                await _dismiss(uow, proposal, at=at, keeps_money=questions)
             await uow.commit()
         return proposal
 
@@ -250,38 +292,51 @@ class ProposalService:
         method: ManualMethod | None,
         acceptance: Acceptance,
     ) -> Proposal:
-        assert review.order is not None
-        assert review.total is not None
         if method is None:
             raise BadReceipt("Choose how the customer paid.", field="method")
-        async with self.uow(review.proposal.tenant_id) as uow:
-            proposal, conversation = await _lock_current(uow, review.proposal.id)
-            order = await uow.orders.get(review.order.id)
-            books = await find_in_books(uow, proposal, conversation.customer_id)
-            _require_new(books, acceptance)
-            if order.outstanding != review.order.outstanding:
-                raise ProposalTotalChanged
-            at = await uow.now()
-            options = ReceiptOptions(
-                paid_at=min(proposed.paid_at, at),  # a phone's clock can be ahead
-                paid_into=acceptance.paid_into,
-                accept_near=True,
-                allow_partial=True,
-                # staff were shown any equal transfer that the bank has confirmed
-                expected_receipts=len(await uow.payments.receipts_of(order.id)),
-                notify=acceptance.notify,
-            )
-            [receipt] = await book_receipts(
-                uow, [(order, None)], method, review.total, acceptance.actor, options, self.rng
-            )
-            proposal.close(
-                ProposalStatus.ACCEPTED,
-                at=receipt.created_at,
-                recorded_as=receipt.id,
-                actor=acceptance.actor,
-            )
-            await uow.commit()
+        tenant_id = review.proposal.tenant_id
+        async with self.all_or_nothing():
+            async with self.uow(tenant_id) as uow:
+                proposal, conversation = await _lock_current(uow, review.proposal.id)
+                await uow.orders.find_draft(conversation.customer_id)  # an old debt locks it too
+                await lock_dues(uow, review.books)
+                books = await find_in_books(uow, proposal, conversation.customer_id)
+                _require_new(books, acceptance)
+                require_same_dues(books, seen=review.books)
+                await uow.commit()
+            old_debt_id = await self._add_old_debt(review, proposed, acceptance.actor)
+
+            async with self.uow(tenant_id) as uow:
+                proposal, _ = await _lock(uow, review.proposal.id)
+                options = ReceiptOptions(
+                    paid_at=min(proposed.paid_at, await uow.now()),  # a phone's clock can be ahead
+                    paid_into=acceptance.paid_into,
+                    notify=acceptance.notify,
+                )
+                receipt = await book_plan(
+                    uow, review, old_debt_id, method, acceptance.actor, options, self.rng
+                )
+                is_edited = acceptance.amount not in (None, proposed.amount)
+                proposal.close(
+                    ProposalStatus.EDITED if is_edited else ProposalStatus.ACCEPTED,
+                    at=receipt.created_at,
+                    recorded_as=receipt.id,
+                    actor=acceptance.actor,
+                )
+                await uow.commit()
         return proposal
+
+    async def _add_old_debt(
+        self, review: ProposalReview, proposed: ProposedPayment, actor: str
+    ) -> OrderId | None:
+        """Enter the old debt that the payment's plan pays, if it has one."""
+        amount = review.plans[0].old_debt
+        if amount is None:
+            return None
+        debt = await OpeningBalanceService(self.uow).add(
+            review.proposal.tenant_id, review.customer_id, amount, actor=actor, note=proposed.note
+        )
+        return debt.id
 
     async def _send(self, seen: Proposal, reply: ProposedReply, acceptance: Acceptance) -> Proposal:
         async with self.uow(seen.tenant_id) as uow:
@@ -297,6 +352,21 @@ class ProposalService:
             )
             await uow.commit()
         return proposal
+
+
+def _as_chosen(review: ProposalReview, acceptance: Acceptance) -> ProposalReview:
+    """Apply the terms, the amount and the use that staff chose. Raises `ProposalTotalChanged`."""
+    content = review.proposal.content
+    if isinstance(content, ProposedPayment):
+        method = acceptance.method_of(content)
+        return choose_plan(
+            review, replace(content, method=method), acceptance.amount, acceptance.use
+        )
+    if acceptance.terms is None:
+        return review
+    if acceptance.terms not in review.on_terms:
+        raise ProposalTotalChanged
+    return review.on_terms[acceptance.terms]
 
 
 def _is_covered(order: Order, proposals: Collection[Proposal]) -> bool:
@@ -340,7 +410,7 @@ async def _lock(uow: UnitOfWork, proposal_id: ProposalId) -> tuple[Proposal, Con
     return await uow.proposals.get(proposal_id), conversation
 
 
-async def _dismiss(uow: UnitOfWork, proposal: Proposal, *, at: datetime) -> None:
+async def _dismiss(uow: UnitOfWork, proposal: Proposal, *, at: datetime, keeps_money: bool) -> None:
     """Dismiss a proposal with its payments. Those of a change go to the order that stands."""
     content = proposal.content
     original_id = content.replaces if isinstance(content, ProposedOrder) else None
@@ -351,5 +421,9 @@ async def _dismiss(uow: UnitOfWork, proposal: Proposal, *, at: datetime) -> None
     for payment in payments:
         if original_id:
             payment.move_payment(original_id)
+        elif (
+            keeps_money and isinstance(payment.content, ProposedPayment) and payment.content.amount
+        ):
+            uow.proposals.add(payment.without_order(at=at))
         else:
             payment.close(ProposalStatus.DISMISSED, at=at)

@@ -11,7 +11,12 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedOrder,
     ProposedPayment,
 )
-from commerce_agent.domain.events.proposal_events import ProposalClosed, ProposalCreated
+from commerce_agent.domain.events.proposal_events import (
+    ProposalAnswered,
+    ProposalAsked,
+    ProposalClosed,
+    ProposalCreated,
+)
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import Aggregate
@@ -54,6 +59,16 @@ class ProposalTotalChanged(Conflict):
 class ProposalWaits(Conflict):
     code = "proposal_waits"
     message = "Record the order first."
+
+
+class AmountUnknown(Conflict):
+    code = "amount_unknown"
+    message = "The chat does not say how much it was. Enter the amount."
+
+
+class ProposalAsks(Conflict):
+    code = "proposal_asks"
+    message = "This proposal is a question. Set questions to true to answer it."
 
 
 class ProposalStatus(StrEnum):
@@ -108,17 +123,32 @@ class Proposal(Aggregate):
             quoted_ids=quoted_ids,
             created_at=at,
         )
-        proposal._record(ProposalCreated(**proposal._event_fields(at)))
+        event = ProposalAsked if proposal.asks else ProposalCreated
+        proposal._record(event(**proposal._event_fields(at)))
         return proposal
 
     @property
     def is_open(self) -> bool:
         return self.status is ProposalStatus.OPEN
 
-    def sets_total_of(self, order_id: UUID) -> bool:
+    @property
+    def was_recorded_elsewhere(self) -> bool:
+        return self.status is ProposalStatus.RECORDED_ELSEWHERE
+
+    @property
+    def asks(self) -> bool:
+        """True for a payment of which staff must say whether it came, or what it is for."""
+        content = self.content
+        if not isinstance(content, ProposedPayment):
+            return False
+        return content.is_question or content.order_id is None
+
+    def sets_total_of(self, order_id: UUID | None) -> bool:
         """Check for a proposed order that has this id, or that changes this order."""
         content = self.content
-        return isinstance(content, ProposedOrder) and order_id in (self.id, content.replaces)
+        if order_id is None or not isinstance(content, ProposedOrder):
+            return False
+        return order_id in (self.id, content.replaces)
 
     def pays(self, order_id: UUID) -> bool:
         """Check for a payment of this recorded or proposed order."""
@@ -128,6 +158,18 @@ class Proposal(Aggregate):
         """Propose this payment for another order."""
         assert isinstance(self.content, ProposedPayment)
         self.content = replace(self.content, order_id=order_id)
+
+    def without_order(self, *, at: datetime) -> "Proposal":
+        """Withdraw this payment, and return its money as a new one for no known order."""
+        assert isinstance(self.content, ProposedPayment)
+        self.close(ProposalStatus.WITHDRAWN, at=at)
+        return Proposal.create(
+            tenant_id=self.tenant_id,
+            conversation_id=self.conversation_id,
+            content=replace(self.content, order_id=None),
+            quoted_ids=self.quoted_ids,
+            at=at,
+        )
 
     def require_open(self) -> None:
         """Raises `ProposalOutdated`, `ProposalDecided`."""
@@ -149,7 +191,8 @@ class Proposal(Aggregate):
         self.status = status
         self.decided_at = at
         self.recorded_as = recorded_as
-        self._record(ProposalClosed(**self._event_fields(at), actor=actor))
+        event = ProposalAnswered if self.asks else ProposalClosed
+        self._record(event(**self._event_fields(at), actor=actor))
 
     def _event_fields(self, at: datetime) -> dict[str, Any]:
         return {

@@ -18,6 +18,7 @@ _TEXTS: Final = {
         "address": "Mau dikirim ke alamat mana, Kak?",
         "go_on": "Balas pesan ini untuk melanjutkan pesanannya ya.",
         "reason": "Disepakati di chat",
+        "extra": "Tambahan sesuai chat",
     },
     "en": {
         "waiting": "Our team is confirming the price. We will let you know here.",
@@ -30,6 +31,7 @@ _TEXTS: Final = {
         "address": "Which address shall we send it to?",
         "go_on": "Reply to this message to go on with your order.",
         "reason": "Agreed in the chat",
+        "extra": "Extra, as agreed in the chat",
     },
 }
 
@@ -59,6 +61,11 @@ def go_on_line(language: str, *, needs_address: bool) -> str:
 def approval_reason(language: str) -> str:
     """Return the reason that staff see beside an approved discount or fee."""
     return _words(language)["reason"]
+
+
+def extra_line_name(language: str) -> str:
+    """Return the name of the line that raises an order to the total that staff named."""
+    return _words(language)["extra"]
 
 
 def _words(language: str) -> dict[str, str]:

@@ -15,7 +15,11 @@ from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.model_health.store import SqlModelHealthStore
 from commerce_agent.infrastructure.persistence.proposals.repository import to_proposal
-from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK, proposals
+from commerce_agent.infrastructure.persistence.proposals.tables import (
+    IS_WORK,
+    QUESTION_MARK,
+    proposals,
+)
 from commerce_agent.infrastructure.persistence.tables import conversations, customers, messages
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
@@ -76,6 +80,7 @@ class SqlProposalQueries(SqlQueries):
         *,
         status: ProposalStatus = ProposalStatus.OPEN,
         conversation_id: ConversationId | None = None,
+        questions: bool = True,
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Proposal]:
@@ -83,6 +88,8 @@ class SqlProposalQueries(SqlQueries):
         query = select(proposals).filter_by(tenant_id=tenant_id, status=status.value)
         if conversation_id is not None:
             query = query.filter_by(conversation_id=conversation_id)
+        if not questions:
+            query = query.where(~proposals.c.content.contains(QUESTION_MARK))
         query = query.where(self._visibility.allows(proposals))
         page = await self._select_page(tenant_id, query, limit, cursor, id=proposals.c.id)
         return page.map(to_proposal)
@@ -155,13 +162,14 @@ class SqlProposalQueries(SqlQueries):
         return dict((await self._execute(tenant_id, query)).all())
 
     async def record(self, tenant_id: TenantId) -> ProposalRecord:
-        """Count staff's decisions of the last `RECORD_PERIOD`, except those on samples."""
+        """Count staff's decisions of the last `RECORD_PERIOD`, except on samples and questions."""
         decisions = (ProposalStatus.ACCEPTED, ProposalStatus.EDITED, ProposalStatus.DISMISSED)
         query = (
             select(proposals.c.status, func.count())
             .where(proposals.c.tenant_id == tenant_id, proposals.c.status.in_(decisions))
             .where(proposals.c.kind != ProposalKind.REPLY)
             .where(~proposals.c.content.contains({"is_sample": True}))
+            .where(~proposals.c.content.contains(QUESTION_MARK))
             .where(proposals.c.decided_at > func.platform_now() - RECORD_PERIOD)
             .group_by(proposals.c.status)
         )

@@ -7,7 +7,7 @@ from typing import Any, Final, get_args
 from uuid import UUID
 
 from pydantic import TypeAdapter
-from sqlalchemy import ColumnElement, RowMapping, Select, exists, func, select
+from sqlalchemy import ColumnElement, RowMapping, Select, Uuid, any_, cast, exists, func, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.order import Order
@@ -18,7 +18,14 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalNotFound,
     ProposalStatus,
 )
-from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, ProposalId, VariantId
+from commerce_agent.domain.services.payments.debts import oldest_first
+from commerce_agent.domain.value_objects.ids import (
+    WALK_IN,
+    CustomerId,
+    OrderId,
+    ProposalId,
+    VariantId,
+)
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
@@ -26,16 +33,20 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     OneRowRepository,
 )
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
+from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED
 from commerce_agent.infrastructure.persistence.orders.repository import (
     read_orders,
     select_replacement,
 )
 from commerce_agent.infrastructure.persistence.orders.tables import order_lines, orders
-from commerce_agent.infrastructure.persistence.proposals.tables import proposals
+from commerce_agent.infrastructure.persistence.payments.repository import to_payment
+from commerce_agent.infrastructure.persistence.payments.tables import payments
+from commerce_agent.infrastructure.persistence.proposals.tables import QUESTION_MARK, proposals
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.mapping import from_row, to_row
 
+_ASKED_ORDER: Final = "asked_order_id"
 _RECORDED: Final = (
     ProposalStatus.ACCEPTED,
     ProposalStatus.EDITED,
@@ -104,6 +115,25 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
             orders.c.customer_id == customer_id, orders.c.confirmed_at >= since
         )
 
+    async def debts_of(self, customer_id: CustomerId) -> Sequence[Order]:
+        unpaid = await self._sales(orders.c.customer_id == customer_id, IS_CONFIRMED)
+        return oldest_first(unpaid)
+
+    async def receipts_since(
+        self, customer_id: CustomerId, since: datetime, *, order_id: OrderId | None
+    ) -> Sequence[Payment]:
+        own = select(orders.c.id).filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
+        # A list of ids, so that each is found by the index whatever the shop's size.
+        order_ids = func.array_append(func.array(own.scalar_subquery()), cast(order_id, Uuid))
+        query = (
+            select(payments)
+            .filter_by(tenant_id=self._tenant_id)
+            .where(payments.c.order_id == any_(order_ids), payments.c.updated_at >= since)
+            .order_by(payments.c.created_at)
+        )
+        found = map(to_payment, (await self._connection.execute(query)).mappings())
+        return [payment for payment in found if payment.status.has_money]
+
     async def walk_in_sales(
         self, variant_id: VariantId, start: datetime, end: datetime
     ) -> Sequence[Order]:
@@ -136,6 +166,8 @@ def _codec(kind: str) -> TypeAdapter[ProposalContent]:
 def _to_row(proposal: Proposal) -> Row:
     kind = proposal.content.kind
     content = _codec(kind).dump_python(proposal.content, mode="json", exclude_defaults=True)
+    if proposal.asks:
+        content |= {_ASKED_ORDER: content["order_id"]} | QUESTION_MARK
     return to_row(
         proposal,
         proposals,
@@ -147,11 +179,14 @@ def _to_row(proposal: Proposal) -> Row:
 
 
 def to_proposal(row: RowMapping) -> Proposal:
+    content = row["content"]
+    if _ASKED_ORDER in content:
+        content = content | {"order_id": content[_ASKED_ORDER]}
     return from_row(
         Proposal,
         row,
         status=ProposalStatus(row["status"]),
-        content=_codec(row["kind"]).validate_python(row["content"]),
+        content=_codec(row["kind"]).validate_python(content),
         quoted_ids=tuple(row["quoted_ids"]),
     )
 

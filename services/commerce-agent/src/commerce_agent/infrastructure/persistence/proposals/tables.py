@@ -1,5 +1,7 @@
 """The table of proposals."""
 
+from uuid import UUID
+
 from sqlalchemy import Column, Index, Integer, PrimaryKeyConstraint, Table, Text, Uuid, text
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
@@ -7,6 +9,8 @@ from shared.persistence.metadata import belongs_to, metadata, tenant_id, timesta
 
 IS_OPEN = text("status = 'open'")
 IS_WORK = "proposals.status = 'open' AND proposals.kind <> 'reply'"
+QUESTION_MARK = {"order_id": str(UUID(int=0))}
+"""Part of the content of a payment that asks. After a rollback, 0.6.0 then cannot book it."""
 
 proposals = Table(
     "proposals",

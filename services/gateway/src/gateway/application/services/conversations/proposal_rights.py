@@ -1,6 +1,6 @@
 """The rights that deciding a proposal needs: those of the same action by hand."""
 
-from commerce_agent.application.services.proposals.reviews import ProposalReview
+from commerce_agent.application.services.proposals.review import ProposalReview
 from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -27,5 +27,9 @@ def require_may_accept(caller: Caller, review: ProposalReview, method: ManualMet
     gives_credit = isinstance(content, ProposedOrder) and (
         content.on_credit or content.is_handed_over
     )
-    if gives_credit or (method is not None and not method.is_taken_at_counter):
+    plan = review.plans[0] if review.plans else None
+    adds_old_debt = plan is not None and plan.old_debt is not None
+    if gives_credit or adds_old_debt or (method is not None and not method.is_taken_at_counter):
         caller.require(Scope.PAYMENTS_RECORD)
+    if plan is not None and not review.pays_only_its_order:
+        caller.require_right(Right.MANAGE_ORDERS)

@@ -1,19 +1,20 @@
 """A proposal as one member sees it, on the page of proposals and in its chat."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
-from typing import Final, NamedTuple
+from typing import Final
 
-from commerce_agent.application.services.proposals.reviews import ProposalReview
-from commerce_agent.domain.entities.proposals.content import ProposedPayment
-from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalWaits
+from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
+from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
+from commerce_agent.domain.entities.proposals.proposal import AmountUnknown, ProposalWaits
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage
 from gateway.application.services.conversations.proposal_rights import (
     require_may_accept,
     require_may_decide,
 )
+from gateway.domain.entities.api_key import Caller
 from gateway.interface.console.delivery.warnings import warning_texts
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.view import View
@@ -25,11 +26,29 @@ from shared.kernel.ids import ConversationId
 _POLLED_WITHIN: Final = timedelta(minutes=5)
 
 
-class AcceptButton(NamedTuple):
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AcceptButton:
     """One way to accept. Only a payment has a method, and only a transfer an account."""
 
+    review: ProposalReview
+    terms: OtherTerms | None = None
     method: ManualMethod | None = None
     account: str = ""
+    payment: ProposalReview | None = None
+    """The payment that is recorded with the order."""
+
+    @property
+    def values(self) -> dict[str, object]:
+        """The fields of `AcceptForm` that it sets."""
+        total = self.review.total
+        values: dict[str, object | None] = {
+            "total": total and total.amount,
+            "terms": self.terms,
+            "method": self.method,
+            "paid_into": self.account,
+            "payment": self.payment and self.payment.proposal.id.hex,
+        }
+        return {name: value for name, value in values.items() if value is not None}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,9 +56,8 @@ class ProposalCard:
     review: ProposalReview
     quotes: Sequence[QuotedMessage]
     buttons: Sequence[AcceptButton]
-    """Those that the member has the rights for."""
+    """Those that can be used now, and that the member has the rights for."""
     may_decide: bool
-    may_take_stated: bool
 
     @property
     def obstacle(self) -> str:
@@ -50,6 +68,10 @@ class ProposalCard:
     def only_waits(self) -> bool:
         """True if nothing is wrong, but another proposal comes first."""
         return isinstance(self.review.obstacle, ProposalWaits)
+
+    @property
+    def needs_amount(self) -> bool:
+        return isinstance(self.review.obstacle, AmountUnknown)
 
     @property
     def warnings(self) -> list[str]:
@@ -76,30 +98,83 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
         ProposalCard(
             review=review,
             quotes=[quotes[each] for each in review.proposal.quoted_ids if each in quotes],
-            buttons=[
-                button
-                for button in _buttons(review.proposal, accounts)
-                if _passes(require_may_accept, view.caller, review, button.method)
-            ],
-            may_take_stated=review.as_stated is not None
-            and _passes(require_may_accept, view.caller, review.as_stated, None),
+            buttons=_allowed(view.caller, _buttons(review, reviews, accounts)),
             may_decide=_passes(require_may_decide, view.caller, review.proposal),
         )
         for review in reviews
     ]
 
 
-def _buttons(proposal: Proposal, accounts: Sequence[str]) -> list[AcceptButton]:
-    content = proposal.content
-    if not isinstance(content, ProposedPayment):
-        return [AcceptButton()]
-    buttons = []
-    for method in [content.method] if content.method else list(ManualMethod):
+def _buttons(
+    review: ProposalReview, reviews: Sequence[ProposalReview], accounts: Sequence[str]
+) -> list[AcceptButton]:
+    content = review.proposal.content
+    if isinstance(content, ProposedPayment):
+        ways = _ways_to_pay(content, accounts)
+        return [AcceptButton(review=review, method=method, account=name) for method, name in ways]
+    if not isinstance(content, ProposedOrder):
+        return [AcceptButton(review=review)]
+
+    buttons = [AcceptButton(review=other, terms=terms) for terms, other in review.on_terms.items()]
+    buttons.append(AcceptButton(review=review))
+    payment = _sure_payment(review, reviews, accounts)
+    return [_with_payment(button, payment) for button in buttons]
+
+
+def _ways_to_pay(
+    proposed: ProposedPayment, accounts: Sequence[str]
+) -> list[tuple[ManualMethod, str]]:
+    ways = []
+    for method in [proposed.method] if proposed.method else list(ManualMethod):
         if method is ManualMethod.BANK_TRANSFER and len(accounts) > 1:
-            buttons += [AcceptButton(method, account) for account in accounts]
+            ways += [(method, account) for account in accounts]
         else:
-            buttons.append(AcceptButton(method))
-    return buttons
+            ways.append((method, ""))
+    return ways
+
+
+def _sure_payment(
+    order: ProposalReview, reviews: Sequence[ProposalReview], accounts: Sequence[str]
+) -> ProposalReview | None:
+    """Return the order's first payment, if neither card has anything to ask."""
+    content = order.proposal.content
+    assert isinstance(content, ProposedOrder)
+    payment = next((each for each in reviews if each.proposal.pays(order.proposal.id)), None)
+    if payment is None or content.claimed or content.is_called_off or content.replaces:
+        return None
+    proposed = payment.proposal.content
+    assert isinstance(proposed, ProposedPayment)
+    has_one_way = len(_ways_to_pay(proposed, accounts)) == 1
+    has_doubt = proposed.is_question or order.books.similar or payment.books.similar
+    return payment if has_one_way and not has_doubt else None
+
+
+def _with_payment(button: AcceptButton, payment: ProposalReview | None) -> AcceptButton:
+    """Add a payment that the button's total can take."""
+    total = button.review.total
+    if payment is None or total is None:
+        return button
+    proposed = payment.proposal.content
+    assert isinstance(proposed, ProposedPayment)
+    amount = proposed.amount or total
+    if not 0 < amount.amount <= total.amount:
+        return button
+    return replace(button, method=proposed.method, payment=payment)
+
+
+def _allowed(caller: Caller, buttons: Sequence[AcceptButton]) -> list[AcceptButton]:
+    """Keep the buttons that can be used. A member who may not take the money records the order."""
+    allowed = []
+    for button in buttons:
+        usable = button
+        if button.payment and not _passes(
+            require_may_accept, caller, button.payment, button.method
+        ):
+            usable = replace(button, method=None, payment=None)
+        is_open = usable.review.obstacle is None
+        if is_open and _passes(require_may_accept, caller, usable.review, usable.method):
+            allowed.append(usable)
+    return allowed
 
 
 def _passes(check: Callable[..., None], *arguments: object) -> bool:

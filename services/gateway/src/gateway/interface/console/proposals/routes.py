@@ -9,7 +9,7 @@ from pydantic import Field
 
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.services.proposals.requests import ReadingRequests
-from commerce_agent.application.services.proposals.reviews import ProposalReview
+from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.services.proposals.service import Acceptance, ProposalService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.order import Order
@@ -19,6 +19,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalTotalChanged,
     ProposalWaits,
 )
+from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
@@ -32,6 +33,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done
 from gateway.interface.console.orders.recording import (
     RecordForm,
+    account_names,
     record_receipt,
     render_record_dialog,
     require_account,
@@ -42,6 +44,7 @@ from gateway.interface.console.orders.shortages import (
     not_saved_text,
     stock_errors,
 )
+from gateway.interface.console.pricing.fields import parse_positive
 from gateway.interface.console.proposals.cards import load_cards
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
@@ -51,7 +54,9 @@ from gateway.interface.schemas.common import Cursor
 from gateway.wiring.container import SetupServices
 from shared.kernel import limits
 from shared.kernel.clock import utc_now
+from shared.kernel.errors import Conflict, Invalid
 from shared.kernel.ids import ConversationId
+from shared.kernel.money import Money
 
 router = console_router("/console/proposals", Scope.CONVERSATIONS_WRITE)
 
@@ -60,8 +65,11 @@ _CHATS_PER_PAGE: Final = 10
 
 class AcceptForm(ShortageFields):
     total: int | None = None
-    is_handed_over: bool = False
-    stated_total: int | None = None
+    terms: OtherTerms | None = None
+    use: PaymentUse | None = None
+    amount: str = Field(default="", max_length=limits.AMOUNT)
+    payment: ProposalId | None = None
+    """The payment to record after the order."""
     distinct_from: list[UUID] = []
     method: ManualMethod | None = None
     paid_into: str = Field(default="", max_length=limits.NAME)
@@ -127,16 +135,21 @@ async def accept_proposal(
         review = await proposals.review(view.tenant_id, proposal_id, corrects_stock=True)
         corrects_stock = form.has_warned_of(review.shortages)
 
+    currency = view.shop.currency
+    amount = (
+        Money(parse_positive("amount", form.amount, currency), currency) if form.amount else None
+    )
     acceptance = Acceptance(
         actor=view.caller.name,
         authorize=partial(require_may_accept, view.caller),
         member_id=view.caller.member_id,
-        expected_total=form.stated_total or form.total,
-        is_handed_over=form.is_handed_over,
-        as_stated=form.stated_total is not None,
+        expected_total=None if amount else form.total,
+        terms=form.terms,
+        use=form.use,
+        amount=amount,
         distinct_from=form.distinct_from,
         method=form.method,
-        paid_into=form.paid_into or None,
+        paid_into=form.paid_into or None if form.method is ManualMethod.BANK_TRANSFER else None,
         notify=form.notify,
         corrects_stock=corrects_stock,
     )
@@ -147,6 +160,12 @@ async def accept_proposal(
         return done(error_message(error))  # unlike a refusal, this draws the changed card
     except StockError:
         return done(not_saved_text())
+    if form.payment is not None:
+        try:
+            await proposals.accept_with_order(view.tenant_id, form.payment, acceptance)
+        except (Conflict, Invalid):  # its card is drawn again, and says why
+            return done(_("The order is recorded. Check its payment."))
+        return done(_("The order and its payment are recorded."))
     messages = {
         ProposalKind.ORDER: _("The order is recorded."),
         ProposalKind.PAYMENT: _("The payment is recorded."),
@@ -172,7 +191,14 @@ async def edit_payment_dialog(
 ) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
     review = await proposals.review(view.tenant_id, proposal_id)
-    return await render_record_dialog(view, _order_to_pay(review), review.proposal)
+    if review.books.order is not None:
+        return await render_record_dialog(view, review.books.order, review.proposal)
+    return view.fragment(
+        "console/proposals/amount.html",
+        review=review,
+        currency=view.shop.currency,
+        accounts=await account_names(view),
+    )
 
 
 @router.post("/{proposal_id:uuid}/payment")

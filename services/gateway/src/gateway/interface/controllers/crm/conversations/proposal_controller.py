@@ -2,22 +2,24 @@
 
 from datetime import datetime
 from functools import partial
-from typing import Annotated, Self
+from typing import Annotated, Final, Self
 from uuid import UUID
 
-from fastapi import APIRouter, Depends
+from fastapi import APIRouter, Depends, Query
 from pydantic import Field
 
 from commerce_agent.application.services.proposals.orders import DifferenceKind
-from commerce_agent.application.services.proposals.reviews import ProposalReview
+from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.services.proposals.service import Acceptance, ProposalService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.proposals.content import (
+    PaymentBasis,
     ProposalKind,
     ProposedPayment,
     ProposedReply,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
@@ -53,6 +55,11 @@ ChatWriter = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 ShopReader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 ShopWriter = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 
+_QUESTIONS: Final = (
+    "Include unsure payments and money for no known order, and let a payment pay the customer's"
+    " other debts."
+)
+
 
 class ProposalLineResponse(ResponseBody):
     label: str
@@ -79,15 +86,22 @@ class ProposalReviewResponse(ResponseBody):
     differences: list[ProposalDifferenceResponse]
     similar_ids: list[UUID] = Field(description="Recorded orders or payments that may be the same.")
     obstacle: str | None = Field(description="The code of the error that accepting would return.")
+    stated_total: MoneyAmount | None = Field(description="An order's total on the `stated` terms.")
+    claimed_total: MoneyAmount | None = Field(description="Its total on the `claimed` terms.")
+    uses: list[PaymentUse] = Field(description="The ways to book a payment, the default first.")
 
     @classmethod
     def of(cls, review: ProposalReview) -> Self:
+        totals = {terms: other.total for terms, other in review.on_terms.items()}
         return from_attributes(
             cls,
             review,
             lines=review.order.lines if review.order else [],
             similar_ids=[each.id for each in review.books.similar],
             obstacle=review.obstacle.code if review.obstacle else None,
+            stated_total=totals.get(OtherTerms.STATED),
+            claimed_total=totals.get(OtherTerms.CLAIMED),
+            uses=[plan.use for plan in review.plans],
         )
 
 
@@ -102,6 +116,8 @@ class ProposalResponse(ResponseBody):
     text: str | None = Field(description="A reply's text.")
     order_id: UUID | None = Field(description="A payment's recorded or proposed order.")
     method: ManualMethod | None = Field(description="A payment's method, if the chat names it.")
+    basis: PaymentBasis | None = Field(description="Whose words a payment rests on.")
+    is_called_off: bool = Field(description="True if only the customer has taken it back.")
     recorded_as: UUID | None = Field(description="Its payment, or an order with another id.")
     review: ProposalReviewResponse | None = Field(description="Null once it is closed.")
     created_at: datetime
@@ -118,6 +134,8 @@ class ProposalResponse(ResponseBody):
             text=content.text if isinstance(content, ProposedReply) else None,
             order_id=payment.order_id if payment else None,
             method=payment.method if payment else None,
+            basis=payment.basis if payment else None,
+            is_called_off=not isinstance(content, ProposedReply) and content.is_called_off,
             review=ProposalReviewResponse.of(review) if review else None,
         )
 
@@ -137,11 +155,20 @@ class AcceptProposalBody(RequestBody):
         default=False,
         description="Send the customer the usual notifications, and how to pay an unpaid order.",
     )
+    terms: OtherTerms | None = Field(
+        default=None,
+        description="Record an order as staff `stated` its total, or as the customer `claimed`.",
+    )
+    questions: bool = Field(default=False, description=_QUESTIONS)
+    use: PaymentUse | None = Field(default=None, description="One of `review.uses`.")
 
 
 class DismissProposalBody(RequestBody):
     same_as: UUID | None = Field(
         default=None, description="The one of `review.similar_ids` that stands for it."
+    )
+    questions: bool = Field(
+        default=False, description="Keep an order's proposed payments as money for no known order."
     )
 
 
@@ -157,18 +184,24 @@ async def list_proposals(
     proposals: Service[ProposalService],
     status: ProposalStatus = ProposalStatus.OPEN,
     conversation_id: ConversationId | None = None,
+    questions: Annotated[bool, Query(description=_QUESTIONS)] = False,
     limit: Limit = 20,
     cursor: Cursor = None,
 ) -> PageOf[ProposalResponse]:
     """List proposals, oldest first. Also needs the scope `orders:read`."""
     caller.require(Scope.ORDERS_READ)
     page = await queries.list(
-        tenant, status=status, conversation_id=conversation_id, limit=limit, cursor=cursor
+        tenant,
+        status=status,
+        conversation_id=conversation_id,
+        questions=questions,
+        limit=limit,
+        cursor=cursor,
     )
     reviews = {
         review.proposal.id: review
         for chat in {proposal.conversation_id for proposal in page.data if proposal.is_open}
-        for review in await proposals.reviews.of_chat(tenant, chat)
+        for review in await proposals.reviews.of_chat(tenant, chat, questions=questions)
     }
     return page_of(page, lambda proposal: ProposalResponse.of(proposal, reviews.get(proposal.id)))
 
@@ -184,7 +217,8 @@ async def accept_proposal(
     """Place the order, record the payment or send the reply. This also needs that action's scope.
 
     Returns 409 `proposal_outdated`, `proposal_decided`, `proposal_recorded`, `proposal_waits`,
-    `proposal_total_changed` or `possible_duplicate`, and the errors of that action.
+    `proposal_total_changed`, `possible_duplicate`, `proposal_asks` or `amount_unknown`, and the
+    errors of that action.
     """
     acceptance = body.build(
         Acceptance,
@@ -208,7 +242,10 @@ async def dismiss_proposal(
     An order's proposed payments end with it, or go to the order `same_as`.
     """
     require_may_decide(caller, await proposals.get(tenant, proposal_id))
-    return ProposalResponse.of(await proposals.dismiss(tenant, proposal_id, same_as=body.same_as))
+    dismissed = await proposals.dismiss(
+        tenant, proposal_id, same_as=body.same_as, questions=body.questions
+    )
+    return ProposalResponse.of(dismissed)
 
 
 @router.get("/proposal-settings")

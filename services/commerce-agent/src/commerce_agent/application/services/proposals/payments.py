@@ -1,0 +1,164 @@
+"""Reviews a proposed payment, and books it in the caller's transaction."""
+
+import random
+from collections.abc import Sequence
+from dataclasses import replace
+
+from commerce_agent.application.services.conversations.recorded_proposals import InBooks
+from commerce_agent.application.services.payments.applications import lock_orders
+from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
+from commerce_agent.application.services.payments.payment_service import NothingToPay
+from commerce_agent.application.services.proposals.review import ProposalReview
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import OrderNotFound
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
+from commerce_agent.domain.entities.proposals.proposal import (
+    AmountUnknown,
+    ProposalTotalChanged,
+    ProposalWaits,
+)
+from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh
+from commerce_agent.domain.services.proposals.payment_plans import (
+    PaymentUse,
+    amount_to_book,
+    plan_payment,
+)
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from shared.kernel.errors import DomainError
+from shared.kernel.money import Money
+
+
+def review_payment(
+    review: ProposalReview,
+    proposed: ProposedPayment,
+    earlier: Sequence[ProposalReview],
+    *,
+    may_spread: bool,
+) -> ProposalReview:
+    """Work out what a payment pays, or which of the chat's ``earlier`` proposals it waits for.
+
+    Unless it ``may_spread``, it can pay only the order that it names.
+    """
+    unrecorded = [each for each in earlier if not each.books.is_recorded]
+    sale = next((each for each in earlier if each.proposal.sets_total_of(proposed.order_id)), None)
+    parts = [
+        each for each in unrecorded if proposed.order_id and each.proposal.pays(proposed.order_id)
+    ]
+    if sale or parts:
+        return _after(review, proposed, sale, parts)
+
+    planned = _planned(review, proposed)
+    if planned.pays_only_its_order:
+        return planned
+    if not may_spread:
+        return replace(planned, plans=(), problem=_refusal(review.books))
+    if unrecorded:  # they decide what is still due
+        return replace(planned, plans=(), problem=_waiting_for(unrecorded[0]))
+    return planned
+
+
+def choose_plan(
+    review: ProposalReview, proposed: ProposedPayment, amount: Money | None, use: PaymentUse | None
+) -> ProposalReview:
+    """Plan again with staff's choices, and keep one plan. Raises `ProposalTotalChanged`."""
+    if review.problem and not isinstance(review.problem, AmountUnknown):
+        return review
+    planned = _planned(review, replace(proposed, amount=amount or proposed.amount))
+    if use is None or not planned.plans:
+        return replace(planned, plans=planned.plans[:1])
+
+    plans = [plan for plan in planned.plans if plan.use is use]
+    if not plans:
+        raise ProposalTotalChanged
+    return replace(planned, plans=plans)
+
+
+async def lock_dues(uow: UnitOfWork, books: InBooks) -> None:
+    """Lock all that a payment could pay, so that no other money of its customer is booked."""
+    await lock_orders(uow, _dues(books))
+
+
+def require_same_dues(books: InBooks, *, seen: InBooks) -> None:
+    """Raise `ProposalTotalChanged` unless a payment's plans still hold."""
+    if _dues(books) != _dues(seen):
+        raise ProposalTotalChanged
+
+
+async def book_plan(
+    uow: UnitOfWork,
+    review: ProposalReview,
+    old_debt_id: OrderId | None,
+    method: ManualMethod,
+    actor: str,
+    options: ReceiptOptions,
+    rng: random.Random,
+) -> Payment:
+    """Book the review's first plan as one receipt. Raises as `book_receipts` does."""
+    assert review.total is not None
+    plan = review.plans[0]
+    order_ids = [order.id for order in plan.orders]
+    if old_debt_id is not None:
+        order_ids.append(old_debt_id)
+    is_unapplied = not order_ids
+    if is_unapplied:
+        assert review.order is not None
+        order_ids.append(review.order.id)
+
+    orders = await lock_orders(uow, order_ids)
+    options = options | ReceiptOptions(
+        accept_near=plan.surplus is None,
+        allow_partial=True,
+        allow_overpayment=plan.surplus is not None,
+        as_unapplied=is_unapplied,
+        # staff were shown any equal transfer that the bank has confirmed
+        expected_receipts=len(await uow.payments.receipts_of(order_ids[0])),
+    )
+    claims = [(orders[order_id], None) for order_id in order_ids]
+    [receipt] = await book_receipts(uow, claims, method, review.total, actor, options, rng)
+    return receipt
+
+
+def _planned(review: ProposalReview, proposed: ProposedPayment) -> ProposalReview:
+    books = review.books
+    amount = amount_to_book(proposed, books.order, books.debts)
+    if amount is None or not amount.amount:
+        return replace(review, order=books.order, problem=AmountUnknown())
+    plans = plan_payment(proposed, amount, books.order, books.debts)
+    return replace(review, order=books.order, total=amount, plans=plans, problem=None)
+
+
+def _after(
+    review: ProposalReview,
+    proposed: ProposedPayment,
+    sale: ProposalReview | None,
+    parts: Sequence[ProposalReview],
+) -> ProposalReview:
+    """Work out a payment's amount as if its order and its earlier parts were recorded."""
+    problem = _waiting_for(sale or parts[0])
+    order = sale.order if sale else review.books.order
+    if order is None or proposed.amount is not None:
+        return replace(review, order=order, total=proposed.amount, problem=problem)
+
+    paid = sum(part.total.amount for part in parts if part.total)
+    carried = order.adjustments.carried if sale else 0
+    due = max(order.outstanding.amount - carried - paid, 0)
+    return replace(review, order=order, total=Money(due, order.currency), problem=problem)
+
+
+def _waiting_for(earlier: ProposalReview) -> ProposalWaits:
+    if isinstance(earlier.proposal.content, ProposedOrder):
+        return ProposalWaits()
+    return ProposalWaits("Record the earlier payment first.")
+
+
+def _refusal(books: InBooks) -> DomainError:
+    if books.order is None:
+        return OrderNotFound()
+    return AmountTooHigh() if books.order.is_payable else NothingToPay()
+
+
+def _dues(books: InBooks) -> dict[OrderId, Money]:
+    orders = [*books.debts, *filter(None, [books.order])]
+    return {order.id: order.outstanding for order in orders}

@@ -1,0 +1,90 @@
+"""The preview of accepting one proposal."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from enum import StrEnum
+
+from commerce_agent.application.services.conversations.recorded_proposals import InBooks
+from commerce_agent.application.services.orders.shortages import Shortage
+from commerce_agent.application.services.proposals.orders import (
+    Difference,
+    DifferenceKind,
+    usual_fee,
+)
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.proposals.content import ProposedOrder
+from commerce_agent.domain.entities.proposals.proposal import (
+    Proposal,
+    ProposalOutdated,
+    ProposalRecorded,
+)
+from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan
+from commerce_agent.domain.value_objects.ids import CustomerId
+from shared.kernel.errors import DomainError, Invalid
+from shared.kernel.money import Money
+
+
+class OtherTerms(StrEnum):
+    """The terms on which staff can record an order, beside those that its prices give."""
+
+    STATED = "stated"
+    """The total that staff named, which may be a slip in their sum."""
+    CLAIMED = "claimed"
+    """The price or the credit that only the customer claims."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposalReview:
+    """An open proposal, priced and compared with the books."""
+
+    proposal: Proposal
+    customer_id: CustomerId
+    reading_due_at: datetime | None
+    """Set while the chat has messages that may change the proposal."""
+    books: InBooks
+    order: Order | None = None
+    """The order that would be placed or paid."""
+    total: Money | None = None
+    """The order's total, or the money that would be booked."""
+    plans: Sequence[PaymentPlan] = ()
+    """The ways to book a payment. The first holds unless staff choose another."""
+    differences: Sequence[Difference] = ()
+    warnings: Sequence[Invalid] = ()
+    shortages: Sequence[Shortage] = ()
+    corrects_stock: bool = False
+    """Too little stock gives ``shortages`` instead of a ``problem``."""
+    problem: DomainError | None = None
+    on_terms: Mapping[OtherTerms, "ProposalReview"] = field(default_factory=dict)
+
+    @property
+    def obstacle(self) -> DomainError | None:
+        """The reason why nobody can accept it now."""
+        if self.books.is_recorded:
+            return ProposalRecorded()
+        return (
+            ProposalOutdated("The chat has new messages. The AI must read them first.")
+            if self.reading_due_at
+            else self.problem
+        )
+
+    @property
+    def pays_only_its_order(self) -> bool:
+        """True for a payment whose first plan puts all of it on the order that it names."""
+        if self.order is None or not self.plans:
+            return False
+        plan = self.plans[0]
+        is_all = plan.surplus is None and plan.old_debt is None
+        return is_all and [order.id for order in plan.orders] == [self.order.id]
+
+    @property
+    def sets_prices(self) -> bool:
+        """True for an order with a price, discount or fee that is not the shop's usual one."""
+        content = self.proposal.content
+        if not isinstance(content, ProposedOrder) or self.order is None:
+            return False
+        has_discount = content.deal.lowers_goods and self.order.adjustments.discount is not None
+        has_fee = content.deal.shipping_fee is not None and not self.order.is_pick_up
+        has_own_fee = has_fee and content.deal.shipping_fee != usual_fee(self.order)
+        has_price = any(each.kind is DifferenceKind.PRICE for each in self.differences)
+        return has_discount or has_own_fee or has_price

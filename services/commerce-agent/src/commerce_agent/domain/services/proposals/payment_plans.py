@@ -1,0 +1,99 @@
+"""The ways in which a customer's money can be booked: on her orders, or as an old debt."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.proposals.content import ProposedPayment
+from commerce_agent.domain.services.payments.amount_search import find_fits
+from commerce_agent.domain.services.payments.debts import by_age, outstanding_of, reached_by
+from commerce_agent.domain.services.payments.near_amounts import near_outstanding, settles_in_full
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from shared.kernel.money import Money
+
+
+class PaymentUse(StrEnum):
+    ORDERS = "orders"
+    """It pays orders. What is left over stays the customer's."""
+    ORDERS_AND_OLD_DEBT = "orders_and_old_debt"
+    OLD_DEBT = "old_debt"
+    """It pays a debt that the books lack, which is entered with it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentPlan:
+    """One way to book all of an amount."""
+
+    use: PaymentUse
+    orders: Sequence[Order] = ()
+    """The orders that it pays, in turn."""
+    rest: Money | None = None
+    """What stays due on them."""
+    surplus: Money | None = None
+    """What stays the customer's, to refund or to use later."""
+    old_debt: Money | None = None
+
+
+def amount_to_book(
+    proposed: ProposedPayment, named: Order | None, debts: Sequence[Order]
+) -> Money | None:
+    """Return the amount that was said, or else all that is due; ``None`` if staff must name it."""
+    if proposed.amount is not None:
+        return proposed.amount
+    if named is not None:
+        return named.outstanding
+    return outstanding_of(debts) if debts and not proposed.note else None
+
+
+def plan_payment(
+    proposed: ProposedPayment, amount: Money, named: Order | None, debts: Sequence[Order]
+) -> list[PaymentPlan]:
+    """Return the ways to book an amount, the likeliest first. ``debts`` are oldest first."""
+    old_debt = PaymentPlan(use=PaymentUse.OLD_DEBT, old_debt=amount)
+    orders = _orders_to_pay(amount.amount, named, debts, proposed.method)
+    if not orders:
+        kept = PaymentPlan(use=PaymentUse.ORDERS, surplus=amount)
+        return [kept, old_debt] if named else [old_debt]
+
+    plans = _plans_for(orders, amount, proposed.method)
+    if named is not None:
+        return plans
+    return [old_debt, *plans] if proposed.note else [*plans, old_debt]
+
+
+def _orders_to_pay(
+    amount: int, named: Order | None, debts: Sequence[Order], method: ManualMethod | None
+) -> list[Order]:
+    """Choose the named order, or else orders that add up to the amount, or else the oldest."""
+    if named is None or not named.is_payable:
+        named = None
+        queue = list(debts)
+    elif amount <= named.outstanding.amount or named.is_sent_cod:
+        return [named]
+    else:
+        queue = [named, *(debt for debt in debts if debt.id != named.id)]
+        if named.collect_later:
+            queue = by_age(queue)
+
+    for fit in find_fits([amount], {order: [near_outstanding(order)] for order in queue}):
+        has_named = named is None or named in fit.parts
+        if has_named and settles_in_full(fit.parts, amount, method):
+            return list(fit.parts)
+    return reached_by(amount, queue)
+
+
+def _plans_for(
+    orders: Sequence[Order], amount: Money, method: ManualMethod | None
+) -> list[PaymentPlan]:
+    if settles_in_full(orders, amount.amount, method):
+        return [PaymentPlan(use=PaymentUse.ORDERS, orders=orders)]
+
+    missing = outstanding_of(orders).amount - amount.amount
+    difference = Money(abs(missing), amount.currency)
+    if missing > 0:
+        return [PaymentPlan(use=PaymentUse.ORDERS, orders=orders, rest=difference)]
+    return [
+        PaymentPlan(use=PaymentUse.ORDERS, orders=orders, surplus=difference),
+        PaymentPlan(use=PaymentUse.ORDERS_AND_OLD_DEBT, orders=orders, old_debt=difference),
+    ]

@@ -1,0 +1,142 @@
+"""Finds the recorded money that a proposed payment may be, by the search for candidates."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from commerce_agent.domain.entities.bank_line import BankLine, LinkKind
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.proposals.content import ProposedPayment
+from commerce_agent.domain.entities.proposals.proposal import SAME_OCCASION, Proposal
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.bank_lines.candidates import (
+    Candidate,
+    OpenCredits,
+    rough_fits,
+    to_candidate,
+)
+from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
+from commerce_agent.domain.services.bank_lines.ranking import certain_candidate, rank
+
+
+@dataclass(frozen=True, slots=True)
+class SameMoney:
+    """The receipts that may hold a proposed payment, the likeliest first."""
+
+    similar: Sequence[Payment]
+    certain: Payment | None
+    """The one that fits exactly and has no rival."""
+
+
+def find_same_money(proposal: Proposal, receipts: Sequence[Payment], tenant: Tenant) -> SameMoney:
+    """Search one customer's receipts, whichever orders they paid."""
+    line = _as_line(proposal, tenant)
+    by_id = {receipt.id: receipt for receipt in receipts}
+    entries = [_as_entry(receipt, proposal) for receipt in receipts]
+    candidates = list(_candidates(line, entries))
+    ranked = rank(line, candidates, tenant, arrived=OpenCredits(set(), {}))
+
+    likely = [key for each in ranked if each.is_likely for key in each.entry_ids]
+    similar = [by_id[key] for key in dict.fromkeys(likely)]
+    certain = certain_candidate(line, ranked)
+    is_one_receipt = certain is not None and not certain.is_sum
+    return SameMoney(similar, similar[0] if is_one_receipt else None)
+
+
+def is_entry_of(proposed: ProposedPayment, order: Order, receipt: Payment) -> bool:
+    """Check whether the certain receipt is money on this order that the reading has not seen.
+
+    Any other may be a second payment of the same amount, so staff are asked.
+    """
+    is_same_way = proposed.method in (None, receipt.method)
+    is_new = receipt.created_at >= proposed.paid_at and _unseen(proposed, order) > 0
+    return is_same_way and is_new and order.id in receipt.order_ids
+
+
+def is_settled(
+    proposed: ProposedPayment, order: Order, same: SameMoney, debts: Sequence[Order]
+) -> bool:
+    """Check whether a payment's order has been paid, with money that must include the payment."""
+    if not order.status.is_paid:
+        return False
+    if proposed.amount is None:
+        return True
+    is_covered = proposed.amount.amount <= _unseen(proposed, order)
+    return is_covered and bool(same.similar) and not debts
+
+
+def unspoken_for(
+    proposal: Proposal, receipts: Sequence[Payment], decided: Sequence[Proposal]
+) -> list[Payment]:
+    """Return the receipts that hold more than the money of the chat's other payments."""
+    others = [other for other in decided if not _may_include(other, proposal)]
+    free = []
+    for receipt in receipts:
+        ids = {receipt.id, receipt.corrects} - {None}
+        amounts = [_share_of(receipt, other) for other in others if other.recorded_as in ids]
+        if sum(amounts) < receipt.balance.captured:
+            free.append(receipt)
+    return free
+
+
+def _unseen(proposed: ProposedPayment, order: Order) -> int:
+    return order.paid - proposed.paid_before.amount
+
+
+def _may_include(decided: Proposal, proposal: Proposal) -> bool:
+    """Check whether a decided payment may hold an open one, although the chat lists both."""
+    other = decided.content
+    proposed = proposal.content
+    if not (isinstance(other, ProposedPayment) and isinstance(proposed, ProposedPayment)):
+        return False
+    paid_all_that_was_due = other.amount is None and other.paid_at > proposed.paid_at
+    # Staff often confirm in the chat what they have already answered on a card.
+    was_answered_before = decided.decided_at is not None and decided.decided_at < proposed.paid_at
+    return paid_all_that_was_due or (other.is_question and was_answered_before)
+
+
+def _share_of(receipt: Payment, decided: Proposal) -> int:
+    """Return the part of a receipt that a payment stands for. Staff may enter several as one."""
+    content = decided.content
+    if decided.was_recorded_elsewhere and isinstance(content, ProposedPayment) and content.amount:
+        return content.amount.amount
+    return receipt.balance.captured
+
+
+def _candidates(line: BankLine, entries: Sequence[RecordedEntry]) -> Iterator[Candidate]:
+    for fit in rough_fits([line], entries):
+        if candidate := to_candidate(fit, {}, {}):
+            yield candidate
+    # Unlike a bank, staff may enter a part of the money, or several payments as one.
+    for entry in entries:
+        if entry.at >= line.paid_at - SAME_OCCASION or entry.recorded_at >= line.paid_at:
+            yield Candidate.of_entries(line, [entry])
+
+
+def _as_line(proposal: Proposal, tenant: Tenant) -> BankLine:
+    """Describe the money as a line that is never stored. An unknown amount fits nothing."""
+    proposed = proposal.content
+    assert isinstance(proposed, ProposedPayment)
+    return BankLine(
+        tenant_id=tenant.id,
+        account_id=proposal.conversation_id,
+        amount=Decimal(proposed.amount.amount if proposed.amount else 0),
+        currency=tenant.currency,
+        day=None,
+        paid_at=proposed.paid_at,
+        sources=(),
+        created_at=proposal.created_at,
+    )
+
+
+def _as_entry(receipt: Payment, proposal: Proposal) -> RecordedEntry:
+    recorded_at = receipt.received_at or receipt.created_at
+    return RecordedEntry(
+        ids=(receipt.id,),
+        kind=LinkKind.RECEIPT,
+        amount=receipt.balance.captured,
+        at=receipt.paid_at or recorded_at,
+        recorded_at=recorded_at,
+        payer_id=proposal.conversation_id,
+    )

@@ -1,0 +1,292 @@
+"""A card asks what is unsure, books what was said, and counts no money twice."""
+
+import re
+from dataclasses import replace
+from datetime import timedelta
+from html import unescape
+from json import loads
+
+import pytest
+import pytest_asyncio
+
+from commerce_agent.domain.entities.proposals.content import PaymentBasis
+from commerce_agent.domain.value_objects.orders.deals import DealTerms
+from shared.kernel.clock import utc_now
+from tests.support.gateway.app import a_key
+from tests.support.gateway.console import console_member
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.corrections import audit_books
+from tests.support.gateway.orders import OrdersApi
+from tests.support.gateway.proposals import PAGE, rp
+from tests.support.gateway.proposals import sale as sale
+
+_BUTTON = re.compile(r'<button class="button ([^"]*)"([^>]*)>\s*<span>(.*?)</span>', re.DOTALL)
+
+
+@pytest_asyncio.fixture(autouse=True, loop_scope="session")
+async def _audited(work):
+    yield
+    assert await audit_books(work.db, work.shop) == []
+
+
+async def buttons(sale, proposal):
+    """Return the style and the form values of each of a card's buttons, by its label."""
+    page = (await sale.http.get(PAGE, headers=sale.owner)).text
+    card = page.partition(f'id="proposal-{proposal}"')[2].partition("</form>")[0]
+    found = {}
+    for style, attributes, label in _BUTTON.findall(card):
+        values = re.search(r'hx-vals="([^"]*)"', attributes)
+        found[" ".join(label.split())] = style.strip(), values and loads(unescape(values[1]))
+    return found
+
+
+async def press(sale, proposal, label):
+    _, values = (await buttons(sale, proposal))[label]
+    return await sale.tap(proposal, **values)
+
+
+async def refusal_over_rest(sale, proposal):
+    api = OrdersApi(sale.http, sale.work.shop, await a_key(sale.work.db, sale.work.shop))
+    return (await api.ask("POST", f"/proposals/{proposal}/accept", {})).json()["code"]
+
+
+async def money(sale):
+    return await sale.stored("payments", "captured")
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    ("basis", "words"),
+    [(PaymentBasis.ANSWERED, "Your answer does not say"), (PaymentBasis.CUSTOMER, "Only the cust")],
+)
+async def test_an_unsure_payment_is_a_question_with_two_equal_answers(sale, basis, words):
+    order = await sale.tab(300_000)
+    false = await sale.payment(order, 300_000, "bank_transfer", basis=basis)
+    page = await sale.page()
+    assert "Has Rp300.000 come in?" in page
+    assert words in page
+    answers = await buttons(sale, false)
+    assert answers["Yes, it has come: Bank transfer"][0] == answers["No, it has not come"][0]
+
+    await sale.tap(false, "dismiss")
+    assert await money(sale) == []
+    true = await sale.payment(order, 300_000, "bank_transfer", basis=basis)
+    assert await press(sale, true, "Yes, it has come: Bank transfer") == "done"
+    assert await sale.books() == [(300_000, 300_000)]
+
+
+async def test_a_program_meets_questions_only_if_it_asks_for_them(sale, work):
+    order = await sale.tab(100_000)
+    question = await sale.payment(order, 40_000, basis=PaymentBasis.CUSTOMER)
+    stray = await sale.payment(None, 10_000)
+
+    assert (await work.must("GET", "/proposals"))["data"] == []
+    assert await refusal_over_rest(sale, question) == "proposal_asks"
+    assert (await sale.stored("domain_events", "name")).count("proposal.created") == 1
+    first, second = (await work.must("GET", "/proposals?questions=true"))["data"]
+    assert (first["basis"], first["order_id"], second["order_id"]) == ("customer", str(order), None)
+
+    await work.must("POST", f"/proposals/{question}/accept", {"questions": True})
+    await work.must("POST", f"/proposals/{stray}/accept", {"questions": True, "use": "old_debt"})
+    assert await sale.books() == [(100_000, 40_000), (10_000, 10_000)]
+
+
+async def test_a_program_still_cannot_pay_more_than_the_order(sale, work):
+    first = await sale.tab(60_000)
+    await sale.tab(80_000, hours_ago=24)
+    payment = await sale.payment(first, 100_000)
+
+    assert await refusal_over_rest(sale, payment) == "amount_too_high"
+    assert await money(sale) == []
+
+
+async def test_one_tap_enters_money_for_no_order_as_a_paid_old_debt(sale):
+    payment = await sale.payment(None, 130_000, "bank_transfer", note="brownies 2 bulan lalu")
+    assert "Rp130.000 is entered as an old debt that is paid" in await sale.page()
+
+    taps = [await sale.tap(payment, use="old_debt") for _ in range(2)]
+    await sale.run_tasks()
+
+    assert taps == ["done", "proposal_decided"]
+    assert await sale.stored("orders", "total, paid, is_opening_balance, note") == [
+        (130_000, 130_000, True, "brownies 2 bulan lalu")
+    ]
+    assert await sale.stored("sends", "body") == []
+
+
+@pytest.mark.parametrize(
+    ("note", "use", "books"),
+    [
+        ("", None, [(90_000, 90_000)]),
+        ("", "orders_and_old_debt", [(90_000, 90_000), (40_000, 40_000)]),
+        ("brownies", None, [(90_000, 0), (130_000, 130_000)]),
+        ("brownies", "orders", [(90_000, 90_000)]),
+    ],
+)
+async def test_she_chooses_what_money_for_no_order_pays(sale, note, use, books):
+    await sale.tab(90_000)
+    payment = await sale.payment(None, 130_000, note=note)
+    assert "What is it for?" in await sale.page()
+
+    assert await sale.tap(payment, **{"use": use} if use else {}) == "done"
+
+    assert await sale.books() == books
+    assert await money(sale) == [130_000]
+
+
+async def test_she_names_an_amount_that_the_chat_lacks(sale):
+    payment = await sale.payment(None, method=None, basis=PaymentBasis.ANSWERED)
+    assert await sale.tap(payment, method="cash") == "amount_unknown"
+    assert "Amount received" in await sale.page(f"{PAGE}/{payment}/payment")
+
+    assert await sale.tap(payment, method="qris", amount="75.000", use="old_debt") == "done"
+    assert await sale.stored("payments", "method, captured") == [("qris", 75_000)]
+
+
+async def test_an_old_debt_needs_the_right_to_record_payments(sale, work):
+    _, agent = await console_member(work.db, work.shop, "agent")
+    assert await sale.tap(await sale.payment(None, 50_000), member=agent) == "scope_missing"
+    assert await sale.books() == []
+
+
+@pytest.mark.parametrize("named", [0, 1, None])
+async def test_an_instalment_for_two_tabs_pays_the_oldest_first(sale, named):
+    tabs = [await sale.tab(60_000), await sale.tab(80_000, hours_ago=24)]
+    payment = await sale.payment(None if named is None else tabs[named], 100_000)
+    assert "Rp40.000 will still be due" in await sale.page()
+
+    assert await press(sale, payment, "Record: Cash") == "done"
+    assert await sale.books() == [(60_000, 60_000), (80_000, 40_000)]
+
+
+async def test_money_that_equals_a_newer_debt_pays_that_one(sale):
+    await sale.tab(60_000)
+    await sale.tab(80_000, hours_ago=24)
+    await sale.tap(await sale.payment(None, 80_000))
+    assert await sale.books() == [(60_000, 0), (80_000, 80_000)]
+
+
+async def test_money_for_several_sales_waits_for_all_of_them(sale):
+    first = await sale.tab(60_000)
+    second = await sale.order(quantity=1)
+    payment = await sale.payment(first, 160_000)
+
+    assert await sale.tap(payment) == "proposal_waits"
+    assert [await sale.tap(second), await sale.tap(payment)] == ["done", "done"]
+    assert await sale.books() == [(60_000, 60_000), (100_000, 100_000)]
+
+
+@pytest.mark.parametrize("is_card_first", [True, False])
+@pytest.mark.parametrize("parts", [[100_000], [60_000, 40_000], [150_000]])
+async def test_an_instalment_that_paid_another_debt_is_not_booked_again(sale, is_card_first, parts):
+    await sale.tab(200_000)
+    newer = await sale.tab(150_000, hours_ago=24)
+    if is_card_first:
+        payment = await sale.payment(newer, 100_000)
+    for part in parts:
+        await sale.pay_on_her_page(part)
+    if not is_card_first:
+        payment = await sale.payment(newer, 100_000, paid_at=utc_now())
+    await sale.run_tasks()
+
+    assert await sale.tap(payment) == "possible_duplicate"
+    assert await money(sale) == parts
+
+
+async def test_two_cards_that_she_entered_as_one_both_ask(sale):
+    await sale.tab(200_000)
+    cards = [await sale.payment(None, 50_000) for _ in range(3)]
+    await sale.pay_on_her_page(100_000)
+    [receipt] = await sale.stored("payments", "id")
+
+    for card in cards[:2]:
+        assert await sale.tap(card) == "possible_duplicate"
+        assert await sale.tap(card, f"dismiss?same_as={receipt}") == "done"
+    assert await sale.tap(cards[2]) == "done"
+    assert await money(sale) == [100_000, 50_000]
+
+
+async def test_an_equal_instalment_of_last_week_is_other_money(sale, work):
+    order = await sale.tab(200_000, hours_ago=24 * 9)
+    await sale.tap(await sale.payment(order, 50_000, paid_at=utc_now() - timedelta(days=7)))
+
+    assert await sale.tap(await sale.payment(order, 50_000, before=50_000)) == "done"
+    assert await money(sale) == [50_000, 50_000]
+
+
+async def test_her_later_word_for_an_answered_question_asks(sale):
+    order = await sale.tab(200_000)
+    await sale.tap(await sale.payment(order, 50_000, basis=PaymentBasis.CUSTOMER))
+
+    again = await sale.payment(order, 50_000, before=50_000, paid_at=utc_now())
+    assert await sale.tap(again) == "possible_duplicate"
+
+
+async def test_a_second_transfer_for_a_paid_order_stays_the_customers(sale):
+    order = await sale.tab(85_000)
+    cards = [await sale.payment(order, 85_000, "bank_transfer") for _ in range(2)]
+
+    for card in cards:
+        assert await sale.tap(card) == "done"
+        await sale.run_tasks()
+    assert await sale.stored("payments", "captured, unapplied") == [(85_000, 0), (85_000, 85_000)]
+
+
+async def test_the_money_of_a_dismissed_order_stays_on_the_page(sale):
+    order = await sale.order()
+    await sale.payment(order, 50_000)
+
+    await sale.tap(order, "dismiss")
+
+    assert await sale.stored("proposals", "status") == ["dismissed", "withdrawn", "open"]
+    assert "Rp50.000 is entered as an old debt" in await sale.page()
+
+
+@pytest.mark.parametrize("tax", [None, 11])
+@pytest.mark.parametrize("said", [190_000, 230_000])
+async def test_one_tap_records_the_total_that_she_said_and_its_payment(sale, work, said, tax):
+    if tax:
+        await work.must("PUT", "/tax", {"name": "PPN", "percent": tax, "included": False})
+    order = await sale.order(stated_total=rp(said))
+    await sale.payment(order)
+
+    label = f"Record with its payment: Rp{said // 1000}.000, as in the chat"
+    assert (await buttons(sale, order))[label][0] == "primary"
+    assert await press(sale, order, label) == "done"
+    assert await sale.books() == [(said, said)]
+
+
+async def test_a_higher_sum_for_the_goods_can_be_recorded(sale):
+    order = await sale.order(deal=DealTerms(goods_total=rp(205_000)))
+    assert await press(sale, order, "Record: Rp205.000, as in the chat") == "done"
+    assert await sale.books() == [(205_000, 0)]
+
+
+@pytest.mark.parametrize("fields", [{"basis": PaymentBasis.ANSWERED}, {"method": None}])
+async def test_an_unsure_payment_is_not_recorded_with_its_order(sale, fields):
+    order = await sale.order()
+    await sale.payment(order, **fields)
+    assert await press(sale, order, "Record") == "done"
+    assert await money(sale) == []
+
+
+@pytest.mark.parametrize(
+    ("label", "total"),
+    [("Yes, record it so: Rp10.000", 10_000), ("No, on my terms: Rp200.000", 200_000)],
+)
+async def test_a_price_that_only_the_customer_claims_is_a_question(sale, work, label, total):
+    own = work.sale()
+    cheap = replace(own, lines=(replace(own.lines[0], agreed_price=rp(5_000)),))
+    order = await work.propose(sale.chat, replace(own, claimed=cheap))
+    assert "Only the customer says this" in await sale.page()
+    assert (await buttons(sale, order))[label][0] == ""
+
+    assert await press(sale, order, label) == "done"
+    assert await sale.books() == [(total, 0)]
+
+
+async def test_an_order_that_only_the_customer_called_off_is_a_question(sale):
+    order = await sale.order(is_called_off=True)
+    answers = await buttons(sale, order)
+    assert answers["No, record it"][0] == answers["Yes, it is called off"][0]
+    assert await press(sale, order, "No, record it") == "done"
