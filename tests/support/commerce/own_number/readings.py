@@ -3,6 +3,8 @@
 import time
 from dataclasses import dataclass
 
+import pytest_asyncio
+
 from commerce_agent.application.services.conversations.readings import QUIET_TIME
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.chat import ChatEnv
@@ -52,5 +54,31 @@ class PhoneChat:
         async with self.uow() as uow:
             return list(await uow.proposals.of_conversation(await self.env.conversation_id()))
 
+    async def decide(self, proposal, status):
+        async with self.uow() as uow:
+            (await uow.proposals.get(proposal.id)).close(status, at=await uow.now())
+            await uow.commit()
+
+    async def native_id(self, text):
+        return await self.env.db.fetchval("SELECT native_id FROM messages WHERE body = $1", text)
+
+    async def quotes(self, proposal):
+        """Return the texts of the messages that a proposal quotes."""
+        texts = dict(map(tuple, await self.env.db.fetch("SELECT id, body FROM messages")))
+        return [texts[message_id] for message_id in proposal.quoted_ids]
+
+    @property
+    def books(self):
+        """The books as the model saw them last."""
+        return self.model.calls[-1][1].text.split("<books>")[1].split("</books>")[0]
+
     async def is_outdated(self):
         return (await self.env.conversation())["reading_due_at"] is not None
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def chat(open_shop):
+    model = ScriptedModel()
+    async with open_shop(model) as env:
+        await env.db.execute("UPDATE channels SET ai_mode = 'assist'")
+        yield PhoneChat(env, model)

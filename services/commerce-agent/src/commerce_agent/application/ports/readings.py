@@ -1,6 +1,6 @@
 """Ports of a reading, in which the agent reads a chat that staff answer and makes proposals."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Protocol
@@ -8,10 +8,11 @@ from uuid import UUID
 
 from commerce_agent.application.ports.turns.shop_agent import CustomerMessageStep, Turn
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalContent
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.services.proposals.transcript import TranscriptLine
-from commerce_agent.domain.value_objects.ids import ProposalId
+from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId
 
@@ -32,7 +33,11 @@ class ChatToRead:
     proposals: Sequence[Proposal]
     """The orders and payments that are open, or that staff have dealt with."""
     orders: Sequence[Order] = ()
-    """The customer's latest recorded orders."""
+    """The customer's latest recorded orders, and the older ones that are unpaid."""
+    receipts: Sequence[Payment] = ()
+    """The money that was booked for these orders in the days of the transcript."""
+    unseen_ids: Set[UUID] = frozenset()
+    """The proposals that code has made for this reading. The model may drop them."""
     basket: Order | None = None
     """The basket whose recap awaits a yes."""
     may_reply: bool = False
@@ -56,6 +61,8 @@ class Reading:
     proposals: Sequence[Proposal] = ()
     withdrawn: Mapping[UUID, ProposalId | None] = field(default_factory=dict)
     """The proposals that no longer hold, each with the one that takes its place."""
+    handed_over: Mapping[OrderId, TranscriptLine] = field(default_factory=dict)
+    """The recorded orders whose goods the customer has, each with the message that shows it."""
     cancelled: Sequence[Order] = ()
     """The recorded orders that the chat has called off. Only staff cancel them."""
     needs_no_reply: bool = False

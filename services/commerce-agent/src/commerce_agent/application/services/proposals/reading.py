@@ -4,7 +4,7 @@ The model is called outside any transaction. Its result is stored only if neithe
 open proposals have changed meanwhile.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
@@ -38,15 +38,22 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.model_health import FAULTS_BY_CODE
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedPayment
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.services.ai_modes import may_model_read
-from commerce_agent.domain.services.proposals.evidence import has_changed_quote
+from commerce_agent.domain.services.proposals.changes import (
+    called_off,
+    follow_order,
+    is_retracted_by_customer,
+    is_retracted_by_staff,
+)
 from commerce_agent.domain.services.proposals.transcript import TranscriptLine
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import Owner
-from commerce_agent.domain.value_objects.ids import OrderId, TurnId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, TurnId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.health.problems import ModelRole
@@ -101,10 +108,7 @@ class ReadingService:
                 await uow.commit()
                 return
             chat, version = await self._load(uow, conversation, claim)
-        page = await self.orders.list(
-            claim.tenant_id, customer_id=conversation.customer_id, limit=_MAX_ORDERS
-        )
-        chat = replace(chat, orders=[order for order in page.data if order.number])
+        chat = await self._with_books(chat, conversation.customer_id)
 
         try:
             reading = await self.reader.read(chat) if self.reader else None
@@ -157,8 +161,33 @@ class ReadingService:
             must_reply=must_reply,
         )
         if is_with_staff and (agreed := propose_recap(chat, proposals)):
-            chat = replace(chat, proposals=[*chat.proposals, agreed])
+            chat = replace(chat, proposals=[*chat.proposals, agreed], unseen_ids={agreed.id})
         return chat, _ChatVersion.of(conversation, proposals)
+
+    async def _with_books(self, chat: ChatToRead, customer_id: CustomerId) -> ChatToRead:
+        """Add the customer's latest orders, debts and recent payments."""
+        tenant_id = chat.turn.tenant_id
+        orders: dict[OrderId, Order] = {}
+        for status in (None, OrderStatus.CONFIRMED):
+            page = await self.orders.list(
+                tenant_id, customer_id=customer_id, status=status, limit=_MAX_ORDERS
+            )
+            orders |= {order.id: order for order in page.data if order.number}
+
+        receipts: dict[UUID, Payment] = {}
+        for order in orders.values():
+            if order.paid:
+                # one transaction for each, because it locks the receipts
+                async with self.uow(tenant_id) as uow:
+                    found = await uow.payments.receipts_of(order.id)
+                receipts |= {receipt.id: receipt for receipt in found}
+        since = chat.turn.now - _WINDOW
+        recent = [
+            receipt
+            for receipt in receipts.values()
+            if receipt.status.has_money and receipt.status_at >= since
+        ]
+        return replace(chat, orders=list(orders.values()), receipts=recent)
 
     async def _report(self, claim: Claim, error: AgentUnavailable) -> None:
         """Tell the owner of a lasting fault, since an assisting shop has no turn that would.
@@ -227,18 +256,15 @@ def _still_counting(
     proposals: Sequence[Proposal], transcript: Sequence[TranscriptLine], asked: PendingRecap | None
 ) -> list[Proposal]:
     """Return the earlier orders and payments, without those that have to be proposed again."""
-    changed = {
-        each.id
-        for each in proposals
-        if each.is_open and (has_changed_quote(each, transcript) or has_newer_recap(each, asked))
-    }
     counting = []
     for proposal in proposals:
-        content = proposal.content
-        if content.kind is ProposalKind.REPLY or proposal.status is ProposalStatus.WITHDRAWN:
+        if (
+            proposal.content.kind is ProposalKind.REPLY
+            or proposal.status is ProposalStatus.WITHDRAWN
+        ):
             continue
-        has_changed_order = isinstance(content, ProposedPayment) and content.order_id in changed
-        if not (proposal.id in changed or has_changed_order):
+        is_void = is_retracted_by_staff(proposal, transcript) or has_newer_recap(proposal, asked)
+        if not (proposal.is_open and is_void):
             counting.append(proposal)
     return counting
 
@@ -255,9 +281,10 @@ async def _renew(
     reading: Reading | None,
 ) -> None:
     if reading is not None:
-        current = list(_after(reading, chat))
+        current = _after(reading, chat, stored)
     elif all(map(is_of_recap, _open(chat))):
-        current = [with_later_messages(proposal, chat) for proposal in _open(chat)]
+        kept = (_as_kept(proposal, chat, is_read=False) for proposal in _open(chat))
+        current = [with_later_messages(proposal, chat) for proposal in kept]
     else:
         return  # what a model has proposed stays outdated until a model has read on
 
@@ -288,15 +315,29 @@ async def _report_cancellation(uow: UnitOfWork, order: Order) -> None:
     await open_ticket(uow, draft, opened_by=PLATFORM)
 
 
-def _after(reading: Reading, chat: ChatToRead) -> Iterator[Proposal]:
-    """Yield the proposals that hold after a reading. A payment follows its order, or ends."""
-    kept = [proposal for proposal in _open(chat) if proposal.id not in reading.withdrawn]
+def _after(reading: Reading, chat: ChatToRead, stored: Sequence[Proposal]) -> list[Proposal]:
+    """Return the proposals that hold after a reading. A payment outlasts its order."""
+    kept = [
+        _as_kept(proposal, chat, is_read=True)
+        for proposal in _open(chat)
+        if proposal.id not in reading.withdrawn
+    ]
     proposals = [*kept, *reading.proposals]
-    known_ids = {proposal.id for proposal in proposals} | {order.id for order in chat.orders}
-    known_ids |= {proposal.id for proposal in chat.proposals if proposal.recorded_as}
+    ids = {proposal.id for proposal in proposals}
+    ended = [proposal for proposal in (*stored, *_open(chat)) if proposal.id not in ids]
+
+    current = []
     for proposal in proposals:
-        content = proposal.content
-        if not isinstance(content, ProposedPayment) or content.order_id in known_ids:
-            yield proposal
-        elif successor := reading.withdrawn.get(content.order_id):
-            yield chat.proposal(replace(content, order_id=OrderId(successor)), proposal.quoted_ids)
+        order = next((order for order in ended if proposal.pays(order.id)), None)
+        if order is None:
+            current.append(proposal)
+        else:
+            heir_id = reading.withdrawn.get(order.id)
+            current.append(follow_order(proposal, order, heir_id, proposals, at=chat.turn.now))
+    return current
+
+
+def _as_kept(proposal: Proposal, chat: ChatToRead, *, is_read: bool) -> Proposal:
+    if is_retracted_by_customer(proposal, chat.transcript, is_read=is_read):
+        return called_off(proposal, (), at=chat.turn.now)
+    return proposal

@@ -47,6 +47,11 @@ class ProposedLine:
     unit: Unit = NO_UNIT
     """The quantity counts its steps."""
 
+    @property
+    def item(self) -> VariantId | str:
+        """What two lines of the same goods have in common."""
+        return self.variant_id or self.name.casefold()
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProposedOrder:

@@ -1,14 +1,16 @@
-"""Checks a proposal's evidence: who wrote its messages, and where its amounts stand.
+"""The evidence of a proposal: who wrote its messages, and whether staff have answered them.
 
-The errors are written for the model, which may correct its proposal.
+A model judges what a message means. These rules check only its author, its place in the chat and
+its numbers. The errors are written for the model, which may correct its proposal.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from decimal import Decimal
+from itertools import takewhile
 
-from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
+from commerce_agent.domain.entities.proposals.content import ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
-from commerce_agent.domain.services.proposals.transcript import TranscriptLine
+from commerce_agent.domain.services.proposals.transcript import Lines, TranscriptLine
 from commerce_agent.domain.services.reply_check.visible_text import visible_text
 from commerce_agent.domain.services.text.number_words import find_numbers
 from commerce_agent.domain.value_objects.tenants.locale import minor_digits
@@ -23,100 +25,93 @@ class UnwrittenAmount(Unfounded):
     """Code cannot find an amount in the chat. It may be made up, or slang."""
 
 
-def require_evidence(
-    content: ProposedOrder | ProposedPayment,
-    quoted: Sequence[TranscriptLine],
-    transcript: Sequence[TranscriptLine],
-) -> None:
-    """Raise `Unfounded` unless staff took part, and wrote or answered each amount."""
-    staff = [line for line in quoted if line.by == "staff"]
-    if not staff:
-        raise Unfounded("It quotes no message of staff. The customer's words alone are not enough.")
-    decisive = staff if isinstance(content, ProposedPayment) else quoted
+def of_staff(lines: Iterable[TranscriptLine]) -> list[TranscriptLine]:
+    return [line for line in lines if line.by == "staff" and not line.is_deleted]
+
+
+def of_customer(lines: Iterable[TranscriptLine]) -> list[TranscriptLine]:
+    return [line for line in lines if line.by == "customer" and not line.is_deleted]
+
+
+def quotes_of(proposal: Proposal, transcript: Lines) -> list[TranscriptLine]:
+    return [line for line in transcript if line.id in proposal.quoted_ids]
+
+
+def answers(claims: Lines, lines: Lines, transcript: Lines) -> list[TranscriptLine]:
+    """Return staff's ``lines`` that follow all of the claims, and their edits too."""
+    last = max(map(transcript.index, claims), default=-1)
+    edits = [claim.changed_at for claim in claims if claim.changed_at]
+    return [
+        line
+        for line in of_staff(transcript[last + 1 :])
+        if line in lines and all(line.written_at >= edited_at for edited_at in edits)
+    ]
+
+
+def customers_turn(line: TranscriptLine, transcript: Lines) -> list[TranscriptLine]:
+    """Return what the customer wrote between a line and staff's next one."""
+    later = transcript[transcript.index(line) + 1 :]
+    return of_customer(takewhile(lambda other: other.by != "staff", later))
+
+
+def with_claims(quoted: Lines, claims: Lines, transcript: Lines) -> list[TranscriptLine]:
+    """Add the customer's claims to the quotes, with staff's first answer if none is quoted."""
+    wanted = [*quoted, *claims]
+    if claims and not answers(claims, quoted, transcript):
+        wanted += answers(claims, transcript, transcript)[:1]
+    return [line for line in transcript if line in wanted]
+
+
+def has_staffs_word(quoted: Lines, proposal: Proposal, transcript: Lines) -> bool:
+    """Check for a line of staff that is newer than a proposal, and follows the customer's."""
+    last_words = answers(of_customer(quoted), quoted, transcript)
+    return any(line.written_at > proposal.created_at for line in last_words)
+
+
+def require_current(decisive: Lines) -> None:
+    """Raise `Unfounded` if all of these lines are from before the number was linked."""
     if all(line.is_earlier for line in decisive):
         raise Unfounded("It was over before the books began. Leave it out.")
 
-    answered = transcript[: transcript.index(staff[-1])]
-    sources = [
-        line
-        for line in transcript
-        if line.by != "customer" or (line in quoted and line in answered)
-    ]
-    if isinstance(content, ProposedPayment) and any(line.has_file for line in quoted):
-        return  # its amount may stand on a receipt
-    written = _numbers(sources)
-    for name, readings in _amounts(content):
-        if written.isdisjoint(readings):
-            raise UnwrittenAmount(
-                f"Staff did not write this {name}, nor answer one of `messages` that has it."
-                " Give the amount that they named, or leave it out."
-            )
 
-
-def has_customers_amount(order: ProposedOrder, transcript: Sequence[TranscriptLine]) -> bool:
-    """Check for an amount that the shop never wrote. Only the model says that staff accepted it."""
-    written = _numbers([line for line in transcript if line.by != "customer"])
-    return any(written.isdisjoint(readings) for _, readings in _amounts(order))
-
-
-def require_new(
-    content: ProposedOrder | ProposedPayment,
-    quoted: Sequence[TranscriptLine],
-    earlier: Sequence[Proposal],
-    *,
-    is_change: bool,
-) -> None:
-    """Raise `Unfounded` if an earlier proposal of the same kind has used these messages.
+def require_sale(quoted: Lines, earlier: Sequence[Proposal], *, is_change: bool) -> None:
+    """Raise `Unfounded` unless staff took part, and no earlier order has used these messages.
 
     A change, and what staff have dismissed, may use them again together with a later message.
     """
+    if not of_staff(quoted):
+        raise Unfounded("It quotes no message of staff. The customer's words alone are not enough.")
+    require_current(quoted)
+
     ids = {line.id for line in quoted}
     for proposal in earlier:
-        if proposal.content.kind is not content.kind or ids.isdisjoint(proposal.quoted_ids):
+        if not isinstance(proposal.content, ProposedOrder) or ids.isdisjoint(proposal.quoted_ids):
             continue
         may_reuse = is_change or proposal.status is ProposalStatus.DISMISSED
         if not (may_reuse and quoted[-1].at > proposal.created_at):
             raise Unfounded(
-                f"Its messages belong to a {content.kind} in <books>. Leave it out if it is the"
-                " same. For a change, give replaces. For another one, quote only its own messages."
+                "Its messages belong to an order in <books>. Leave it out if it is the same."
+                " For a change, give replaces. For another one, quote only its own messages."
             )
 
 
-def has_changed_quote(proposal: Proposal, transcript: Sequence[TranscriptLine]) -> bool:
-    """Check whether one of its messages was edited or deleted after it was made."""
-    changes = (line.changed_at for line in transcript if line.id in proposal.quoted_ids)
-    return any(at is not None and at > proposal.created_at for at in changes)
+def changed_quotes(proposal: Proposal, transcript: Lines) -> list[TranscriptLine]:
+    """Return those of its messages that were edited or deleted after it was made."""
+    quoted = quotes_of(proposal, transcript)
+    return [line for line in quoted if line.changed_at and line.changed_at > proposal.created_at]
 
 
-def _numbers(lines: Sequence[TranscriptLine]) -> set[Decimal]:
-    """Return the numbers of these messages, also as thousands: "45 aja" is Rp45.000.
-
-    Zero is among them, because people say "free" without a number.
-    """
-    values = {each.value for line in lines for each in find_numbers(visible_text(line.text))}
-    return {Decimal(0), *values, *(value * 1000 for value in values)}
+def numbers_in(lines: Iterable[TranscriptLine]) -> set[Decimal]:
+    """Return the numbers of these messages as they are written: 45 for "45 aja"."""
+    return {number.value for line in lines for number in find_numbers(visible_text(line.text))}
 
 
-def _amounts(content: ProposedOrder | ProposedPayment) -> Iterator[tuple[str, set[Decimal]]]:
-    """Yield the name of each amount, with the numbers by which a chat may state it."""
-    if isinstance(content, ProposedPayment):
-        yield "amount", {_major(content.amount)}
-        return
-    for line in content.lines:
-        price = _major(line.agreed_price)
-        yield f"price of {line.name}", {price * line.unit.steps, price * line.quantity}
-    deal = content.deal
-    goods = _major(deal.goods_total)
-    fee = _major(deal.shipping_fee)
-    yield "goods_total", {goods, goods + fee}
-    yield "shipping_fee", {fee}
-    yield "discount", {_major(deal.discount)}
-    yield "percent", {Decimal(deal.percent or 0)}
-    total = _major(content.stated_total)
-    yield "total", {total, total - fee}
+def amounts_in(lines: Iterable[TranscriptLine]) -> set[Decimal]:
+    """Return the numbers of these messages, also as thousands: "45 aja" may be Rp45.000."""
+    numbers = numbers_in(lines)
+    return numbers | {number * 1000 for number in numbers}
 
 
-def _major(money: Money | None) -> Decimal:
-    if money is None:
-        return Decimal(0)
+def as_number(money: Money) -> Decimal:
+    """Return an amount in major units, as a chat states it."""
     return Decimal(money.amount).scaleb(-minor_digits(money.currency))

@@ -1,8 +1,9 @@
 """A chat as the agent reads it for proposals."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Literal
+from typing import Literal, TypeAlias
 from uuid import UUID
 
 from commerce_agent.domain.value_objects.delivery import Location
@@ -27,3 +28,17 @@ class TranscriptLine:
     is_deleted: bool = False
     changed_at: datetime | None = None
     """When it was last edited or deleted."""
+
+    @property
+    def written_at(self) -> datetime:
+        """When it got its present text."""
+        return self.changed_at or self.at
+
+    @property
+    def has_words(self) -> bool:
+        """False for a reaction or a message of emoji, which states nothing."""
+        return any(character.isalnum() for character in self.text)
+
+
+Lines: TypeAlias = Sequence[TranscriptLine]
+"""Messages of one chat, oldest first."""

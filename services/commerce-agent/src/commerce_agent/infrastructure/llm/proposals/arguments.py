@@ -1,8 +1,8 @@
 """The arguments of the tool that ends a reading. Descriptions are prompt text."""
 
-from typing import Annotated, Final, Literal
+from typing import Annotated, Any, Final, Literal
 
-from pydantic import Field
+from pydantic import BeforeValidator, ConfigDict, Field
 
 from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.infrastructure.llm.tools.arguments import Handle, Quantity, ToolArguments
@@ -24,6 +24,13 @@ class ItemArguments(ToolArguments):
     price: Annotated[Amount, Field(description="Of 1 unit, with options; 0 for a gift")] = None
 
 
+class SaidIn(ToolArguments):
+    gift: int | None = None
+    free_shipping: int | None = None
+    credit: int | None = None
+    handed_over: int | None = None
+
+
 class OrderArguments(DealAmounts):
     messages: _Messages
     items: Annotated[list[ItemArguments], Field(min_length=1, max_length=MAX_LINES)]
@@ -33,31 +40,63 @@ class OrderArguments(DealAmounts):
     ] = "pick_up"
     address: Annotated[str, Field(max_length=limits.ADDRESS)] = ""
     time: _Time = None
-    total: Annotated[Amount, Field(description="If staff named it, with shipping")] = None
+    total: Annotated[Amount, Field(description="If the chat names it, with shipping")] = None
     voucher: Annotated[str | None, Field(max_length=limits.VOUCHER_CODE)] = None
     payment: Literal["cash", "bank_transfer", "qris"] | None = None
     deposit: Annotated[Amount, Field(description="Agreed, whether paid or not")] = None
-    on_credit: Annotated[bool, Field(description="Staff let them pay after the hand-over")] = False
+    on_credit: Annotated[bool, Field(description="They pay after the hand-over")] = False
     pay_by: _Time = None
     handed_over: Annotated[
         bool, Field(description="They have the goods, as after paying at the door")
     ] = False
+    said_in: Annotated[
+        SaidIn, Field(description="For each that applies, the number of the message that says it")
+    ] = SaidIn()
     note: Annotated[str, Field(max_length=limits.ORDER_NOTE)] = ""
     replaces: Annotated[str | None, Field(description="An order's id in <books>")] = None
 
 
 class PaymentArguments(ToolArguments):
+    # A model is asked for `confirmed` each time, but a call without it is not refused.
+    model_config = ConfigDict(json_schema_extra={"required": ["messages", "confirmed"]})
+
     messages: _Messages
-    order: Annotated[str, Field(description="Its id in <books>, or new1 for this call's first")]
-    amount: Annotated[Amount, Field(description="If the chat names it; else all that is due")] = (
-        None
-    )
+    confirmed: Annotated[bool, Field(description="Staff wrote that the money has come")] = True
+    order: Annotated[
+        str | None, Field(description="Its id in <books>, or new1 for this call's first")
+    ] = None
+    note: Annotated[
+        str, Field(max_length=limits.LINE_NOTE, description="Without an order: what it is for")
+    ] = ""
+    amount: Annotated[Amount, Field(description="If the chat or a receipt names it")] = None
     method: Literal["cash", "bank_transfer", "qris"] | None = None
+    replaces: Annotated[str | None, Field(description="An open payment's id in <books>")] = None
+    another: Annotated[bool, Field(description="More money, after a like payment in <books>")] = (
+        False
+    )
+
+
+class EntryArguments(ToolArguments):
+    id: Annotated[str, Field(description="In <books>")]
+    messages: _Messages
+
+
+class Withdrawal(EntryArguments):
+    model_config = ConfigDict(json_schema_extra={"required": ["id", "messages"]})
+
+    messages: Annotated[list[int], Field(max_length=limits.AGENT_QUOTES)] = []
+
+
+def _from_id(given: Any) -> Any:
+    return {"id": given} if isinstance(given, str) else given
 
 
 class ProposeArguments(ToolArguments):
     orders: Annotated[list[OrderArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
     payments: Annotated[list[PaymentArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
-    withdraw: Annotated[list[str], Field(description="Ids in <books> that no longer hold")] = []
+    withdraw: list[Annotated[Withdrawal, BeforeValidator(_from_id)]] = []
+    handed_over: Annotated[
+        list[EntryArguments], Field(description="Recorded orders whose goods the customer has now")
+    ] = []
     reply: Annotated[str, Field(max_length=limits.AGENT_REPLY)] = ""
     needs_no_reply: bool = False

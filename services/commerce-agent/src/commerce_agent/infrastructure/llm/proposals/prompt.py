@@ -14,14 +14,18 @@ from commerce_agent.application.ports.readings import ChatToRead
 from commerce_agent.application.ports.turns.shop_agent import JournalStep, Turn
 from commerce_agent.application.services.turns.journal_view import exchanges
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import (
+    ProposalContent,
     ProposedLine,
     ProposedOrder,
     ProposedPayment,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.services.proposals.transcript import Lines
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.untrusted import neutralize
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.infrastructure.llm.chat_model import MAX_FULL_HISTORY_MESSAGES
 from commerce_agent.infrastructure.llm.conversation_messages import (
     NO_IMAGES,
@@ -41,17 +45,20 @@ You send and change nothing; staff check each proposal.
 2. An order is a sale by this shop to which both the customer and staff have agreed, as it stands \
 at the end of the chat. A question, an open offer, a cancelled order, the shop's own purchase, a \
 loan and a family errand are none.
-3. A payment is money for an order that staff say they have received. A promise, the customer's \
-word, a receipt or "I will check" is none. Give the method only if the chat shows it; an \
-e-wallet is a bank_transfer.
-4. Give only prices, fees and discounts that staff wrote or accepted, in full (15rb is 15000). \
-Code adds list prices and does all sums. If staff knowingly round or lower the sum, give \
-goods_total too. Never make up an amount to fit their total.
-5. `messages` are the numbers of the few messages that show it, with the one in which staff agree. \
-Messages marked "earlier" explain later ones, but what was over in them stays out.
-6. Repeat nothing that <books> has, even if dismissed. If an open or unpaid order has changed, \
-or the goods of an open one were handed over, give all of it again with replaces. Withdraw an open \
-proposal or a recorded order that the chat has called off.
+3. A payment is the customer's money that the chat says has been paid, even if only the customer \
+or a receipt says so. A promise is none, nor is money that staff say has not come. It is \
+`confirmed` only if staff wrote that it came; thanks, 👍 or "I will check" is not. For an old debt \
+or several orders, give one payment with a note and no order. Give the method only if the chat \
+shows it; an e-wallet is a bank_transfer.
+4. Give the prices, fees, discounts and credit that the chat names, in full (15rb is 15000), \
+unless staff refused them. Code adds list prices and does all sums. If staff knowingly round or \
+lower the sum, give goods_total too. Never make up an amount to fit their total.
+5. `messages` are the numbers of the few messages that show it: the one that says it, and staff's \
+answer to that. Leave out the customer's closing thanks. Messages marked "earlier" explain later \
+ones, but what was over in them stays out.
+6. Repeat nothing that <books> has, even if dismissed. If an open proposal or an unpaid order has \
+changed, was handed over while open, or staff have answered what it `asks`, give all of it again \
+with replaces. Withdraw what the chat has called off, and an open payment that staff deny.
 7. If no products are listed below, search for all in one call. Give toppings and the like as \
 options, without a search. Give an item by `name` only if the shop does not list it.
 8. Leave out what the chat does not say. Count "tomorrow" from the day of its message.
@@ -77,6 +84,12 @@ def book_ids(chat: ChatToRead) -> dict[UUID, str]:
     """Name each entry of the books: a recorded order by its number, and a proposal as ``#1``."""
     proposals: dict[UUID, str] = {each.id: f"#{n}" for n, each in enumerate(chat.proposals, 1)}
     return proposals | {order.id: str(order.number) for order in chat.orders}
+
+
+def numbered(transcript: Lines, numbers: Sequence[int]) -> Lines:
+    """Return the messages that have these numbers in <chat>, unless they were deleted."""
+    lines = enumerate(transcript, 1)
+    return [line for number, line in lines if number in numbers and not line.is_deleted]
 
 
 def reading_messages(
@@ -120,6 +133,7 @@ def _chat_lines(chat: ChatToRead) -> Iterator[str]:
     for number, line in enumerate(chat.transcript, 1):
         text = neutralize(line.quote + line.text)[:_MAX_LINE_LENGTH]
         mark = " earlier" if line.is_earlier else ""
+        mark += " edited" if line.changed_at and not line.is_deleted else ""
         yield f"{number}. {_time(chat, line.at)}{mark} {as_result({line.by: text})}"
 
 
@@ -136,6 +150,20 @@ def _books(chat: ChatToRead) -> Iterator[str]:
         given = {name: value for name, value in entry.items() if value}
         yield neutralize(as_result({"id": ids[key]} | given))
 
+    proposed_ids = {proposal.recorded_as for proposal in chat.proposals}
+    for receipt in chat.receipts:
+        if receipt.id not in proposed_ids:
+            yield neutralize(as_result(_receipt(chat, receipt, ids)))
+
+
+def _receipt(chat: ChatToRead, receipt: Payment, ids: dict[UUID, str]) -> dict[str, Any]:
+    return {
+        "state": "recorded",
+        "payment": _money(chat, Money(receipt.balance.captured, receipt.amount.currency)),
+        "for": ids.get(receipt.order_id),
+        "on": _time(chat, receipt.paid_at or receipt.received_at or receipt.created_at),
+    }
+
 
 def _proposal(chat: ChatToRead, proposal: Proposal) -> dict[str, Any]:
     lines = enumerate(chat.transcript, 1)
@@ -146,7 +174,8 @@ def _proposal(chat: ChatToRead, proposal: Proposal) -> dict[str, Any]:
     content = proposal.content
     if isinstance(content, ProposedPayment):
         entry["payment"] = _money(chat, content.amount) or "all that is due"
-        entry["for"] = book_ids(chat).get(content.order_id)
+        entry["for"] = book_ids(chat).get(content.order_id) if content.order_id else content.note
+        entry["method"] = content.method
     elif isinstance(content, ProposedOrder):
         entry["order"] = list(map(_proposed_line, content.lines))
         entry["delivery"] = content.delivery.address or content.delivery.method
@@ -155,8 +184,21 @@ def _proposal(chat: ChatToRead, proposal: Proposal) -> dict[str, Any]:
         entry["on_credit"] = content.on_credit
         entry["deposit"] = _money(chat, content.deposit)
         entry["handed_over"] = content.is_handed_over
+        entry["pay_by"] = content.pay_by and _time(chat, content.pay_by)
+    entry["asks"] = proposal.is_open and _question(content)
     entry["proposed"] = proposal.is_open and _time(chat, proposal.created_at)
     return entry
+
+
+def _question(content: ProposalContent) -> str:
+    match content:
+        case ProposedOrder(is_called_off=True) | ProposedPayment(is_called_off=True):
+            return "The customer called it off. Does it hold?"
+        case ProposedOrder(claimed=ProposedOrder()):
+            return "Do the customer's terms hold?"
+        case ProposedPayment(is_question=True):
+            return "Has it come?"
+    return ""
 
 
 def _proposed_line(line: ProposedLine) -> str:
@@ -173,6 +215,8 @@ def _recorded(chat: ChatToRead, order: Order) -> dict[str, Any]:
         "placed": _time(chat, order.confirmed_at or order.created_at),
         "total": _money(chat, order.total),
         "paid": _money(chat, order.amount_paid),
+        "owes": order.customer_due.amount and _money(chat, order.customer_due),
+        "handed_over": order.fulfilment_status is FulfilmentStatus.DELIVERED,
     }
 
 

@@ -3,60 +3,55 @@
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
-from datetime import datetime, time
-from typing import Final
 from uuid import UUID
-from zoneinfo import ZoneInfo
 
-from commerce_agent.application.agent_tools.basket_lines import get_variant
 from commerce_agent.application.agent_tools.context import AgentContext, as_result
-from commerce_agent.application.agent_tools.deals.proposals import deal_terms, to_money
-from commerce_agent.application.agent_tools.products.quantities import full_name, to_steps
+from commerce_agent.application.agent_tools.deals.proposals import to_money
 from commerce_agent.application.ports.readings import ChatToRead, Reading
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import (
-    ProposedLine,
+    PaymentBasis,
     ProposedOrder,
     ProposedPayment,
 )
-from commerce_agent.domain.entities.proposals.proposal import Proposal
-from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, count_repeats
-from commerce_agent.domain.services.orders.changes import require_changeable
+from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.services.proposals.changes import (
+    called_off,
+    is_less,
+    lines_since,
+    successor,
+)
 from commerce_agent.domain.services.proposals.evidence import (
     Unfounded,
     UnwrittenAmount,
-    has_customers_amount,
-    require_evidence,
-    require_new,
+    has_staffs_word,
+    of_customer,
+    require_current,
+    require_sale,
+    with_claims,
 )
-from commerce_agent.domain.services.proposals.transcript import TranscriptLine
-from commerce_agent.domain.value_objects.catalogue.units import PriceNotInSteps
-from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
+from commerce_agent.domain.services.proposals.payments import (
+    is_same_money,
+    weigh_payment,
+    with_details_of,
+)
+from commerce_agent.domain.services.proposals.transcript import Lines, TranscriptLine
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
-from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.llm.proposals.arguments import (
-    ItemArguments,
+    EntryArguments,
     OrderArguments,
     PaymentArguments,
     ProposeArguments,
+    Withdrawal,
 )
-from commerce_agent.infrastructure.llm.proposals.prompt import book_ids
+from commerce_agent.infrastructure.llm.proposals.orders import OrderReader
+from commerce_agent.infrastructure.llm.proposals.prompt import book_ids, numbered
 from commerce_agent.infrastructure.llm.tool_calls import error_data
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.money import Money
-
-_CUSTOM_FRACTION: Final = (
-    "An item by name has no fractions. Put the measure in its name, with quantity 1 and the price"
-    " of all of it."
-)
-_UNEVEN_PRICE: Final = (
-    "This price of {name} does not divide into its steps. Leave it out, and give goods_total if"
-    " staff named the sum."
-)
-_END_OF_DAY: Final = time(23, 59)
-_UNNAMED_ADDRESS: Final = {"id": "Alamat tidak disebut di chat", "en": "No address in the chat"}
 
 
 @dataclass(slots=True)
@@ -69,29 +64,33 @@ class Resolver:
     has_refused_amount: bool = False
     """Passed on from the call that this one corrects."""
     problems: list[str] = field(default_factory=list)
-    _new: dict[str, Proposal] = field(default_factory=dict)
+    _proposals: list[Proposal] = field(default_factory=list)
+    _new_orders: dict[str, Proposal] = field(default_factory=dict)
     _withdrawn: dict[UUID, ProposalId | None] = field(default_factory=dict)
+    _cancelled: list[Order] = field(default_factory=list)
+    _handed_over: dict[OrderId, TranscriptLine] = field(default_factory=dict)
 
     async def resolve(self, arguments: ProposeArguments) -> Reading:
-        cancelled = []
-        for name in arguments.withdraw:
-            with self._noting("withdraw"):
-                entry = self._entry(name)
-                if isinstance(entry, Proposal):
-                    self._withdrawn[entry.id] = None
-                elif entry.status not in ENDED_UNPAID_STATUSES:
-                    cancelled.append(entry)
+        entries = self._entries()
+        named = (entries.get(withdrawal.id) for withdrawal in arguments.withdraw)
+        ending = [entry for entry in named if isinstance(entry, Proposal)]
         for number, order in enumerate(arguments.orders, 1):
             with self._noting(f"order {number}"):
-                self._new[f"new{number}"] = await self._order(order)
-        payments = []
+                self._new_orders[f"new{number}"] = await self._order(order, ending)
         for number, payment in enumerate(arguments.payments, 1):
             with self._noting(f"payment {number}"):
-                payments.append(self._payment(payment))
+                self._payment(payment)
+        for withdrawal in arguments.withdraw:
+            with self._noting("withdraw"):
+                self._withdraw(withdrawal)
+        for hand_over in arguments.handed_over:
+            with self._noting("handed_over"):
+                self._hand_over(hand_over)
         return Reading(
-            proposals=[*self._new.values(), *payments],
+            proposals=self._proposals,
             withdrawn=self._withdrawn,
-            cancelled=cancelled,
+            handed_over=self._handed_over,
+            cancelled=self._cancelled,
         )
 
     @contextmanager
@@ -104,175 +103,205 @@ class Resolver:
         except (Conflict, Invalid, NotFound) as error:
             self.problems.append(f"{name}: {error.detail} {as_result(error_data(error))}")
 
-    async def _order(self, given: OrderArguments) -> Proposal:
+    async def _order(self, given: OrderArguments, ending: Sequence[Proposal]) -> Proposal:
         quoted = self._quoted(given.messages)
-        context = self.context
-        delivery = self._delivery(given, quoted)
-        is_shipped = delivery.method is DeliveryMethod.SHIPPING
-        fee = given.shipping_fee if is_shipped else None
-        method = PaymentMethod(given.payment) if given.payment else None
-        content = ProposedOrder(
-            lines=tuple([await self._line(item) for item in given.items]),
-            delivery=delivery,
-            agreed_at=quoted[-1].at,
-            deal=deal_terms(context, given.discount, given.percent, given.goods_total, fee),
-            stated_total=to_money(context, given.total or None),
-            voucher_code=given.voucher,
-            payment_method=PaymentMethod.COD
-            if is_shipped and method is PaymentMethod.CASH
-            else method,
-            deposit=to_money(context, given.deposit or None),
-            on_credit=given.on_credit,
-            pay_by=self._time(given.pay_by),
-            is_handed_over=given.handed_over,
-            note=given.note,
-        )
-        if self.has_refused_amount or has_customers_amount(content, self.chat.transcript):
-            content = replace(content, has_unclear_amount=True)
-        basket = self.chat.basket
-        if basket and {e.variant_id for e in basket.lines} & {e.variant_id for e in content.lines}:
-            content = replace(content, basket_id=basket.id, replaces=basket.replaces)
-        changed = self._order_entry(given.replaces) if given.replaces else None
-        if changed is not None:
-            content = _as_change(content, changed)
+        changed = self._changed_order(given, quoted, ending)
+        others = [
+            proposal
+            for proposal in self.chat.proposals
+            if proposal not in (changed, *ending) and proposal.id not in self._withdrawn
+        ]
+        require_sale(quoted, others, is_change=changed is not None)
+        reader = OrderReader(self.chat, self.context, self.products, self.has_refused_amount)
+        content, lines = await reader.read(given, quoted, changed)
 
-        proposal = self._checked(content, quoted, changed)
-        if isinstance(changed, Proposal):
-            self._withdrawn[changed.id] = proposal.id
-        self._succeed_withdrawn(proposal)
+        if not isinstance(changed, Proposal):
+            return self._add(content, lines)
+        if not self._is_staffs_word(quoted, changed):
+            if is_less(content, changed.content):
+                return self._call_off(changed, quoted)
+            if all(line.written_at <= changed.created_at for line in lines):
+                content = _with_questions_of(changed, content)
+        proposal = self._add(content, lines)
+        self._withdrawn[changed.id] = proposal.id
         return proposal
 
-    def _succeed_withdrawn(self, order: Proposal) -> None:
-        """Let an order take the payments of a withdrawn one whose messages it quotes."""
-        for earlier in self.chat.proposals:
-            is_dropped = earlier.id in self._withdrawn and self._withdrawn[earlier.id] is None
-            if is_dropped and set(earlier.quoted_ids) & set(order.quoted_ids):
-                self._withdrawn[earlier.id] = order.id
+    def _changed_order(
+        self, given: OrderArguments, quoted: Lines, ending: Sequence[Proposal]
+    ) -> Order | Proposal | None:
+        """Find the order that one replaces. To withdraw it and quote its messages is the same."""
+        if given.replaces:
+            entry = self._entry(given.replaces)
+            if isinstance(entry, Proposal) and not isinstance(entry.content, ProposedOrder):
+                raise Unfounded(f"{given.replaces} is no order.")
+            return entry
+        for ended in ending:
+            is_order = isinstance(ended.content, ProposedOrder)
+            if is_order and any(line.id in ended.quoted_ids for line in quoted):
+                return ended
+        return None
 
-    async def _line(self, item: ItemArguments) -> ProposedLine:
-        price = to_money(self.context, item.price)
-        if item.product is None:
-            if not item.name.strip():
-                raise Unfounded("An item needs a product or a name.")
-            if item.quantity % 1:
-                raise Unfounded(_CUSTOM_FRACTION)
-            note = ", ".join(filter(None, (*item.options, item.note)))
-            return ProposedLine(
-                name=item.name, quantity=int(item.quantity), note=note, agreed_price=price
-            )
+    def _payment(self, given: PaymentArguments) -> None:
+        quoted = [line for line in self._quoted(given.messages) if line.by != "automatic"]
+        if not quoted:
+            raise Unfounded("It quotes no message of staff or the customer.")
+        require_current(quoted[-1:])
 
-        product, variant = await get_variant(self.context, self.products, item.product)
-        name = full_name(product, variant)
-        try:
-            step_price = None if price is None else variant.unit.step_price(price)
-        except PriceNotInSteps as error:
-            raise UnwrittenAmount(_UNEVEN_PRICE.format(name=name)) from error
-        return ProposedLine(
-            name=name,
-            quantity=to_steps(item.quantity, variant.unit, name),
-            product_id=product.id,
-            variant_id=variant.id,
-            options=count_repeats(product.option_groups, map(OptionRequest, item.options)),
-            note=item.note,
-            agreed_price=step_price,
-            unit=variant.unit,
-        )
-
-    def _delivery(self, given: OrderArguments, quoted: Sequence[TranscriptLine]) -> Delivery:
-        of_basket = self.chat.basket.delivery if self.chat.basket else None
-        if given.delivery == "pick_up" and not given.shipping_fee:
-            delivery = PICK_UP
-        elif given.delivery == "last_address" and self.context.last_delivery:
-            delivery = self.context.last_delivery
-        elif of_basket and of_basket.address and given.address in ("", of_basket.address):
-            delivery = of_basket
-        else:
-            pin = next((line.location for line in reversed(quoted) if line.location), None)
-            address = given.address or _UNNAMED_ADDRESS[self.chat.turn.shop.language]
-            delivery = Delivery(method=DeliveryMethod.SHIPPING, address=address, location=pin)
-        return replace(delivery, scheduled_for=self._time(given.time) or delivery.scheduled_for)
-
-    def _payment(self, given: PaymentArguments) -> Proposal:
-        quoted = self._quoted(given.messages)
-        order = self._order_entry(given.order)
-        paid = Money(0, self.context.currency)
-        amount = to_money(self.context, given.amount or None)
-        if isinstance(order, Order):
-            if not order.outstanding.amount:
-                raise Unfounded("This order is paid already. Leave the payment out.")
-            paid = order.amount_paid
-            amount = None if amount == order.outstanding else amount
-        acknowledged = [line for line in quoted if line.by == "staff"] or quoted
-        content = ProposedPayment(
-            order_id=OrderId(order.id),
-            amount=amount,
+        order = self._paid_order(given.order)
+        is_recorded = isinstance(order, Order)
+        reported = ProposedPayment(
+            order_id=OrderId(order.id) if order else None,
+            amount=to_money(self.context, given.amount or None),
             method=ManualMethod(given.method) if given.method else None,
-            paid_at=acknowledged[-1].at,
-            paid_before=paid,
+            paid_at=quoted[-1].at,
+            paid_before=order.amount_paid if is_recorded else Money(0, self.context.currency),
+            basis=PaymentBasis.STAFF if given.confirmed else PaymentBasis.ANSWERED,
+            note="" if order else given.note.strip(),
         )
-        return self._checked(content, quoted, None)
+        earlier = self._same_payment(given, reported, quoted)
+        known = [order.outstanding] if is_recorded else []
+        if earlier is not None:
+            assert isinstance(earlier.content, ProposedPayment)
+            reported = with_details_of(earlier.content, reported)
+            known += filter(None, [earlier.content.amount])
+        content, lines = weigh_payment(
+            reported,
+            quoted,
+            self.chat.transcript,
+            proposals=[*self.chat.proposals, *self._proposals],
+            known_amounts=known,
+        )
 
-    def _checked(
-        self,
-        content: ProposedOrder | ProposedPayment,
-        quoted: Sequence[TranscriptLine],
-        changed: Order | Proposal | None,
-    ) -> Proposal:
-        others = [
-            e for e in self.chat.proposals if e is not changed and e.id not in self._withdrawn
+        if earlier is None:
+            self._add(content, lines)
+        else:
+            self._renew_payment(earlier, content, lines)
+
+    def _paid_order(self, name: str | None) -> Order | Proposal | None:
+        """Find a payment's order. Money for one that the books lack is proposed without it."""
+        ids = book_ids(self.chat)
+        recorded = {
+            ids[proposal.id]: proposal for proposal in self.chat.proposals if proposal.recorded_as
+        }
+        entry = (recorded | self._entries()).get(name or "")
+        is_payment = isinstance(entry, Proposal) and not isinstance(entry.content, ProposedOrder)
+        return None if is_payment else entry
+
+    def _same_payment(
+        self, given: PaymentArguments, reported: ProposedPayment, quoted: Lines
+    ) -> Proposal | None:
+        """Find the open proposal of the same money. Raises `Unfounded` for a mere repetition."""
+        chat = self.chat
+        ids = book_ids(chat)
+        payments = [
+            proposal for proposal in chat.proposals if isinstance(proposal.content, ProposedPayment)
         ]
-        require_evidence(content, quoted, self.chat.transcript)
-        require_new(content, quoted, others, is_change=changed is not None)
-        return self.chat.proposal(content, [line.id for line in quoted])
+        same = [payment for payment in payments if ids[payment.id] == given.replaces] or [
+            payment
+            for payment in payments
+            if payment.id not in self._withdrawn
+            and is_same_money(reported, quoted, payment, chat.transcript, is_another=given.another)
+        ]
+        # One message may confirm two payments: each then takes the open one that shares most.
+        same.sort(key=lambda payment: -sum(line.id in payment.quoted_ids for line in quoted))
+        for payment in same:
+            has_news = any(line.written_at > payment.created_at for line in quoted)
+            if payment.is_open and has_news:
+                return payment
+            if payment.status is not ProposalStatus.DISMISSED or not has_news:
+                raise Unfounded(
+                    f"It seems to be {ids[payment.id]} in <books>. Leave it out if it is the same."
+                    " For more money, quote its own messages and set another."
+                )
+        return None
 
-    def _quoted(self, numbers: Sequence[int]) -> list[TranscriptLine]:
-        lines = enumerate(self.chat.transcript, 1)
-        quoted = [line for number, line in lines if number in numbers and not line.is_deleted]
+    def _renew_payment(self, earlier: Proposal, content: ProposedPayment, lines: Lines) -> None:
+        """Replace an open payment. The customer's word neither lowers it nor puts it in doubt."""
+        old = earlier.content
+        assert isinstance(old, ProposedPayment)
+        if is_less(content, old) and not self._is_staffs_word(lines, earlier):
+            self._call_off(earlier, lines)
+            return
+        if content.is_question and not old.is_question:
+            if content.amount == old.amount:
+                return
+            if not self._is_staffs_word(lines, earlier):
+                raise Unfounded("Staff confirmed its amount. Give only the rest, and set another.")
+        more_ids = [line.id for line in lines]
+        self._replace(earlier, successor(earlier, content, more_ids, at=self.chat.turn.now))
+
+    def _withdraw(self, given: Withdrawal) -> None:
+        entry = self._entry(given.id)
+        if isinstance(entry, Order):
+            if entry.status not in ENDED_UNPAID_STATUSES:
+                self._cancelled.append(entry)
+            return
+        if entry.id in self._withdrawn or entry in self._proposals:
+            return
+
+        quoted = numbered(self.chat.transcript, given.messages)
+        if not any(line.written_at > entry.created_at for line in quoted):
+            quoted = lines_since(entry, self.chat.transcript) or quoted
+        if self._is_staffs_word(quoted, entry):
+            self._withdrawn[entry.id] = None
+        elif quoted:
+            self._call_off(entry, quoted)
+        else:
+            raise Unfounded("Give the messages that call it off.")
+
+    def _hand_over(self, given: EntryArguments) -> None:
+        order = self._entry(given.id)
+        if not isinstance(order, Order):
+            raise Unfounded(f"{given.id} is not recorded. Give it in orders, with handed_over.")
+        self._handed_over[order.id] = self._quoted(given.messages)[-1]
+
+    def _is_staffs_word(self, quoted: Lines, proposal: Proposal) -> bool:
+        is_unseen = proposal.id in self.chat.unseen_ids
+        return is_unseen or has_staffs_word(quoted, proposal, self.chat.transcript)
+
+    def _call_off(self, proposal: Proposal, quoted: Lines) -> Proposal:
+        """Keep a proposal that only the customer has ended or reduced, and ask staff about it."""
+        for made in self._proposals:
+            if made.id == self._withdrawn.get(proposal.id):
+                return made
+        lines = with_claims(quoted, of_customer(quoted), self.chat.transcript)
+        question = called_off(proposal, lines, at=self.chat.turn.now)
+        if question is not proposal:
+            self._replace(proposal, question)
+        return question
+
+    def _add(self, content: ProposedOrder | ProposedPayment, lines: Lines) -> Proposal:
+        proposal = self.chat.proposal(content, [line.id for line in lines])
+        self._proposals.append(proposal)
+        return proposal
+
+    def _replace(self, old: Proposal, new: Proposal) -> None:
+        self._proposals.append(new)
+        self._withdrawn[old.id] = new.id
+
+    def _quoted(self, numbers: Sequence[int]) -> Lines:
+        quoted = numbered(self.chat.transcript, numbers)
         if not quoted:
             raise Unfounded("The chat has no such messages.")
         return quoted
 
-    def _entry(self, name: str) -> Order | Proposal:
+    def _entries(self) -> dict[str, Order | Proposal]:
         ids = book_ids(self.chat)
-        entries: dict[str, Order | Proposal] = {
-            **{ids[each.id]: each for each in self.chat.proposals if each.is_open},
-            **{ids[each.id]: each for each in self.chat.orders},
-            **self._new,
+        return {
+            **{ids[proposal.id]: proposal for proposal in self.chat.proposals if proposal.is_open},
+            **{ids[order.id]: order for order in self.chat.orders},
+            **self._new_orders,
         }
+
+    def _entry(self, name: str) -> Order | Proposal:
+        entries = self._entries()
         if name not in entries:
             raise Unfounded(f"Its id must be one of {sorted(entries)}.")
         return entries[name]
 
-    def _order_entry(self, name: str) -> Order | Proposal:
-        entry = self._entry(name)
-        if isinstance(entry, Proposal) and not isinstance(entry.content, ProposedOrder):
-            raise Unfounded(f"{name} is no order.")
-        return entry
 
-    def _time(self, text: str | None) -> datetime | None:
-        """Read a local time. A day alone lasts until its end."""
-        if not text:
-            return None
-        try:
-            at = datetime.fromisoformat(text)
-        except ValueError as error:
-            raise Unfounded("Write a time as YYYY-MM-DD HH:MM.") from error
-        if abs(at.year - self.context.now.year) > 1:
-            raise Unfounded("The year of a time is wrong.")
-        if ":" not in text:
-            at = datetime.combine(at, _END_OF_DAY)
-        return at.replace(tzinfo=at.tzinfo or ZoneInfo(self.context.timezone))
-
-
-def _as_change(content: ProposedOrder, changed: Order | Proposal) -> ProposedOrder:
-    """Link an order to the one that it changes. A sale keeps the time of its first agreement."""
-    if isinstance(changed, Order):
-        try:
-            require_changeable(changed)
-        except Conflict as error:
-            raise Unfounded(
-                "Only staff can change that order. Propose only added items."
-            ) from error
-        return replace(content, replaces=changed.id)
-    assert isinstance(changed.content, ProposedOrder)
-    return replace(content, replaces=changed.content.replaces, agreed_at=changed.content.agreed_at)
+def _with_questions_of(old: Proposal, new: ProposedOrder) -> ProposedOrder:
+    """Keep what staff are asked about an order that is repeated without a new message."""
+    assert isinstance(old.content, ProposedOrder)
+    claimed = new.claimed or old.content.claimed
+    return replace(new, claimed=claimed, is_called_off=old.content.is_called_off)

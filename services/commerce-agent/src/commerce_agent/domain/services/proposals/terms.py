@@ -1,0 +1,247 @@
+"""Separates the terms of a sale that staff gave from those that only the customer claims."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from typing import Final, Literal, TypeAlias
+
+from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
+from commerce_agent.domain.services.proposals.evidence import (
+    UnwrittenAmount,
+    amounts_in,
+    answers,
+    as_number,
+    customers_turn,
+    numbers_in,
+    of_customer,
+    of_staff,
+    with_claims,
+)
+from commerce_agent.domain.services.proposals.transcript import Lines, TranscriptLine
+from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, DealTerms
+from shared.kernel.money import Money
+
+Favour: TypeAlias = Literal["gift", "free_shipping", "credit", "handed_over"]
+"""A term without a number, so that only a model can find its message."""
+
+_WORD: Final = re.compile(r"[^\W\d]{3,}")
+
+
+@dataclass(kw_only=True)
+class TermsCheck:
+    """Checks the terms of one reported order.
+
+    A term is staff's if a line of theirs states it, or a quoted one follows the customer's claim.
+    """
+
+    reported: ProposedOrder
+    quoted: Lines
+    transcript: Lines
+    said_in: Mapping[Favour, TranscriptLine]
+    list_prices: Sequence[Money | None]
+    """The shop's price of one step of each line. ``None`` for an item that it does not list."""
+    usual_fee: Money | None
+    before: ProposedOrder | None = None
+    """The terms of the order that this one changes. They need no new evidence."""
+    _claims: list[TranscriptLine] = field(default_factory=list)
+    _sources: list[TranscriptLine] = field(default_factory=list)
+    _has_customers_amount: bool = False
+
+    def run(self) -> tuple[ProposedOrder, Lines]:
+        """Return the order on staff's terms, with its messages. Raises `UnwrittenAmount`."""
+        reported = self.reported
+        before = self.before or ProposedOrder(
+            lines=(), delivery=reported.delivery, agreed_at=reported.agreed_at
+        )
+        priced = zip(reported.lines, self.list_prices, strict=True)
+        lines = tuple(self._line(line, listed, before.lines) for line, listed in priced)
+        goods = self._sum(lines)
+        deal = self._discount(before.deal, goods)
+        deal = replace(deal, shipping_fee=self._fee(before.deal.shipping_fee))
+        total = self._total(before.stated_total, deal, goods)
+        own = replace(reported, lines=lines, deal=deal, stated_total=total)
+        own = self._with_credit(own, before)
+
+        is_unclear = reported.has_unclear_amount or self._has_customers_amount
+        claimed = replace(reported, has_unclear_amount=is_unclear) if self._claims else None
+        own = replace(own, has_unclear_amount=is_unclear, claimed=claimed)
+        return own, with_claims([*self.quoted, *self._sources], self._claims, self.transcript)
+
+    def _line(
+        self, line: ProposedLine, listed: Money | None, before: Sequence[ProposedLine]
+    ) -> ProposedLine:
+        price = line.agreed_price
+        earlier = [old for old in before if old.item == line.item]
+        if price is None or any(_has_price_of(line, old) for old in earlier):
+            return line
+        if price.amount:
+            number = as_number(price)
+            readings = {number * line.unit.steps, number * line.quantity}
+            holds = self._holds(f"price of {line.name}", readings, number, _number(listed))
+        else:
+            holds = self._is_offered_extra(line) or self._is_granted("gift")
+        if holds:
+            return line
+        prices = (old.agreed_price for old in earlier if not _is_gift(old))
+        return replace(line, agreed_price=next(prices, None))
+
+    def _discount(self, before: DealTerms, goods: Decimal | None) -> DealTerms:
+        deal = self.reported.deal.only_goods()
+        if deal in (NO_DEAL, before.only_goods()):
+            return deal
+        if deal.goods_total:
+            number = as_number(deal.goods_total)
+            holds = self._holds("goods_total", {number, number + self._said_fee}, number, goods)
+        elif deal.discount:
+            holds = self._holds("discount", {as_number(deal.discount)})
+        else:
+            holds = self._holds("percent", {Decimal(deal.percent or 0)})
+        return deal if holds else before.only_goods()
+
+    def _fee(self, before: Money | None) -> Money | None:
+        fee = self.reported.deal.shipping_fee
+        if fee is None or fee in (before, self.usual_fee):
+            return fee
+        if fee.amount:
+            number = as_number(fee)
+            holds = self._holds("shipping_fee", {number}, number, _number(before or self.usual_fee))
+        else:
+            holds = self._is_granted("free_shipping")
+        return fee if holds else before
+
+    def _total(self, before: Money | None, deal: DealTerms, goods: Decimal | None) -> Money | None:
+        total = self.reported.stated_total
+        if total is None or total == before:
+            return total
+        goods = _number(deal.goods_total) or goods
+        fee = _number(deal.shipping_fee or self.usual_fee) or 0
+        usual = None
+        if goods is not None:
+            discount = _number(deal.discount) or goods * (deal.percent or 0) / 100
+            usual = goods - discount + fee
+        number = as_number(total)
+        holds = self._holds("total", {number, number - self._said_fee}, number, usual)
+        return total if holds else None
+
+    def _with_credit(self, order: ProposedOrder, before: ProposedOrder) -> ProposedOrder:
+        """Check the credit, the day to pay and the hand-over, which gives credit too."""
+        is_later = order.pay_by is not None and not (
+            before.pay_by and order.pay_by <= before.pay_by
+        )
+        asks_credit = is_later or (order.on_credit and not before.on_credit)
+        if asks_credit and not self._is_granted("credit"):
+            order = replace(order, on_credit=before.on_credit, pay_by=before.pay_by)
+
+        is_new = order.is_handed_over and not (before.is_handed_over or order.on_credit)
+        if is_new and not self._is_granted("handed_over"):
+            order = replace(order, is_handed_over=False)
+        return order
+
+    def _holds(
+        self,
+        name: str,
+        readings: set[Decimal],
+        value: Decimal = Decimal(0),
+        usual: Decimal | None = None,
+    ) -> bool:
+        """Check an amount, which a chat may state as any of the ``readings``, and note its claim.
+
+        It needs no word of staff if its ``value`` is the ``usual`` one or more. Below half of that,
+        a number of theirs that the customer repeats last may have meant something else.
+        """
+        naming = [line for line in self.transcript if readings & amounts_in([line])]
+        if not naming:
+            raise UnwrittenAmount(
+                f"Nobody wrote this {name}. Give the amount that the chat names, or leave it out."
+            )
+        in_full = [line for line in naming if readings & numbers_in([line])]
+        stated = [line for line in naming if line.by != "customer"]
+        is_stated_in_full = any(line in in_full for line in stated)
+        # beside an amount in full, a customer's bare number is a quantity or the like
+        claims = of_customer(in_full or naming)
+        if not claims:
+            return True
+
+        is_modest = usual is None or value * 2 >= usual
+        is_answered = answers(claims, self.transcript, self.transcript)
+        if stated and is_answered and (is_stated_in_full or is_modest):
+            return True
+        claim = ([line for line in claims if line in self.quoted] or claims)[-1]
+        if value and is_modest and self._is_repeated(claim, stated, readings):
+            return True
+
+        is_no_less = usual is not None and value >= usual
+        if is_no_less or answers([claim], self.quoted, self.transcript):
+            self._has_customers_amount |= not is_stated_in_full and value != usual
+            self._sources.append(claim)
+            return True
+        self._claims.append(claim)
+        return False
+
+    def _is_repeated(self, claim: TranscriptLine, stated: Lines, readings: set[Decimal]) -> bool:
+        """Check that the customer only repeats a quoted amount. "Jam 5" does not state "5rb"."""
+        written = numbers_in(line for line in stated if line in self.quoted)
+        repeated = {number for number in numbers_in([claim]) if number * 1000 in readings}
+        return not written.isdisjoint(readings | repeated)
+
+    def _is_granted(self, favour: Favour) -> bool:
+        """Check a term without a number, and note its claim.
+
+        If the model does not say where it stands, all that the customer wrote last may claim it.
+        """
+        source = self.said_in.get(favour)
+        if source is None:
+            last = of_staff(self.quoted)[-1]
+            claims = of_customer(self.quoted)
+            if not answers([last], self.transcript, self.transcript):
+                claims += customers_turn(last, self.transcript)
+        else:
+            claims = of_customer([source])
+            self._sources.append(source)
+
+        unanswered = [line for line in claims if not answers([line], self.quoted, self.transcript)]
+        self._claims += unanswered
+        return not unanswered
+
+    def _is_offered_extra(self, line: ProposedLine) -> bool:
+        """Check for an item beside paid ones that staff name, and the customer never does."""
+        others = [other for other in self.reported.lines if other is not line]
+        words = _words(line.name).difference(*(_words(other.name) for other in others))
+        naming = [said for said in self.transcript if words & _words(said.text)]
+        is_offered = any(said in self.quoted for said in of_staff(naming))
+        return (
+            bool(others) and is_offered and not of_customer(naming) and "gift" not in self.said_in
+        )
+
+    def _sum(self, lines: Sequence[ProposedLine]) -> Decimal | None:
+        """Estimate the goods' price. ``None`` if a line has none."""
+        total = Decimal(0)
+        for line, listed in zip(lines, self.list_prices, strict=True):
+            price = line.agreed_price or listed
+            if price is None:
+                return None
+            total += as_number(price) * line.quantity
+        return total
+
+    @property
+    def _said_fee(self) -> Decimal:
+        return _number(self.reported.deal.shipping_fee) or Decimal(0)
+
+
+def _has_price_of(line: ProposedLine, old: ProposedLine) -> bool:
+    """Check that a line keeps an agreed price. A gift holds only for its quantity."""
+    is_larger_gift = _is_gift(line) and line.quantity > old.quantity
+    return line.agreed_price == old.agreed_price and not is_larger_gift
+
+
+def _is_gift(line: ProposedLine) -> bool:
+    return line.agreed_price is not None and not line.agreed_price.amount
+
+
+def _number(money: Money | None) -> Decimal | None:
+    return None if money is None else as_number(money)
+
+
+def _words(text: str) -> set[str]:
+    return set(_WORD.findall(text.casefold()))
