@@ -58,14 +58,10 @@ async def test_each_order_is_in_its_tabs_and_counted_once(http, clothes, owner, 
     await transfer("cancel")
     cost_of_one = await cost_of_list()
     on_credit = await transfer("collect-later", "ship", "deliver")
+    owed_to_send = [await clothes.paid(amount=50_000), await transfer("collect-later")]
     tabs = {
-        "unpaid": [await transfer(), await with_proof(clothes), on_credit],
-        "to_send": [
-            await clothes.paid(),
-            await clothes.paid(amount=50_000),
-            await clothes.placed(method="cod"),
-            await transfer("collect-later"),
-        ],
+        "unpaid": [await transfer(), await with_proof(clothes)],
+        "to_send": [await clothes.paid(), await clothes.placed(method="cod"), *owed_to_send],
         "sent": [
             await after(clothes, await clothes.placed(method="cod"), "ship"),
             on_credit,
@@ -77,9 +73,11 @@ async def test_each_order_is_in_its_tabs_and_counted_once(http, clothes, owner, 
         page = await text_of(http, f"{ORDERS}?tab={tab}", owner)
         assert set(re.findall(r'<tr id="o([^"]+)"', page)) == {each["number"] for each in orders}
         assert re.findall(r'(?:tab=|console/)(\w+)"[^<]*<b class="count">(\d+)', page) == [
-            ("unpaid", "3"),
+            ("unpaid", "5"),
             ("packing", "4"),
         ]
+    debts = (await text_of(http, f"{ORDERS}?tab=unpaid", owner)).partition("not owed yet")[0]
+    assert all(order["number"] in debts for order in (on_credit, *owed_to_send))
     assert (await text_of(http, ORDERS, owner)).count('<tr id="o') == 10
     assert 0 < await cost_of_list() <= cost_of_one
     cancelled = await text_of(http, f"{ORDERS}?tab=unpaid&status=cancelled", owner)

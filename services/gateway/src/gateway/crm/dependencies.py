@@ -316,7 +316,7 @@ async def get_balance_summaries(request: Request) -> BalanceSummaries:
     return BalanceSummaries(
         uow=container.unit_of_work,
         customers=container.customer_queries,
-        receivables=container.receivables,
+        debts=container.debt_queries,
         orders=container.order_overviews,
         payments=container.payment_queries,
         channels=container.channel_queries,

@@ -90,6 +90,7 @@ from commerce_agent.infrastructure.persistence.customers.queries import (
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.knowledge.search import SqlKnowledgeIndex
+from commerce_agent.infrastructure.persistence.orders.debts import SqlDebtQueries
 from commerce_agent.infrastructure.persistence.orders.packing import SqlPackingQueries
 from commerce_agent.infrastructure.persistence.orders.queries import (
     SqlOrderOverviews,
@@ -268,7 +269,10 @@ def build_commerce(resources: Resources) -> CommerceServices:
         counter_returns=CounterReturnService(uow),
         return_queries=SqlReturnQueries(database),
         receivables=SqlReceivableQueries(database),
-        debts=DebtService(SqlReceivableQueries(database), overviews, manual_payments),
+        debt_queries=SqlDebtQueries(database),
+        debts=DebtService(
+            SqlReceivableQueries(database), overviews, manual_payments, SqlDebtQueries(database)
+        ),
         opening_balances=OpeningBalanceService(uow),
         payment_queries=SqlPaymentQueries(database),
         payment_accounts=resources.gateways.accounts,

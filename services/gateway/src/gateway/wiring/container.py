@@ -14,6 +14,7 @@ from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.courier_payouts import CourierPayoutQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.queries.debts import DebtQueries
 from commerce_agent.application.queries.order_queries import OrderOverviews, OrderQueries
 from commerce_agent.application.queries.packing_queries import PackingQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
@@ -350,6 +351,7 @@ class CommerceServices:
     counter_returns: CounterReturnService
     return_queries: ReturnQueries
     receivables: ReceivableQueries
+    debt_queries: DebtQueries
     debts: DebtService
     opening_balances: OpeningBalanceService
     payment_queries: SqlPaymentQueries

@@ -29,7 +29,7 @@ class BadPeriod(Invalid):
 class OrderTab(StrEnum):
     """The order list's groups. Cash, COD and credit orders are to send.
 
-    Only an order that has left on credit is in two: it is sent and unpaid.
+    A debt is unpaid whatever became of its goods, so it can be in two.
     """
 
     UNPAID = "unpaid"
@@ -67,6 +67,8 @@ class OrderFilter:
     """
     placed_before: datetime | None = None
     include_opening_balances: bool = True
+    """`OrderTab.UNPAID` has them in any case."""
+    include_debts: bool = True
 
     def __post_init__(self) -> None:
         if self.first_day and self.last_day and self.first_day > self.last_day:

@@ -76,10 +76,14 @@ class ReceivableQueries(Protocol):
         *,
         customer_id: CustomerId | None = None,
         overdue_only: bool = False,
+        lists_held: bool = False,
         limit: int = 50,
         cursor: str | None = None,
     ) -> Receivables:
-        """List by due date, the earliest first, without tests. Raises `BadCursor`, `BadLimit`."""
+        """List by due date, the earliest first, without tests. Raises `BadCursor`, `BadLimit`.
+
+        With ``lists_held``, the page has only what couriers hold. The sums stay the same.
+        """
         ...
 
     async def couriers(self, tenant_id: TenantId) -> Sequence[CourierDebt]:

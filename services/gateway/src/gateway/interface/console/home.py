@@ -1,4 +1,4 @@
-"""The home page: what needs a person now, and today's figures."""
+"""The home page: what needs a person now, what customers owe, and today's figures."""
 
 from typing import Any, Final
 
@@ -6,6 +6,7 @@ from fastapi import Response
 
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.orders.pages import owed_in_total
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.shop_status import work_of
 from gateway.interface.console.view import CurrentView, View
@@ -23,9 +24,11 @@ async def home_page(view: CurrentView) -> Response:
     def shows(region: str, scope: Scope) -> bool:
         return view.region in (None, region) and view.caller.may(scope)
 
-    values: dict[str, Any] = dict.fromkeys(("attention", "today", "setup"))
+    values: dict[str, Any] = dict.fromkeys(("attention", "owed", "today", "setup"))
     if shows("attention", Scope.TENANT_READ):
         values["attention"] = await _attention(view)
+    if shows("owed", Scope.ORDERS_READ):
+        values["owed"] = await owed_in_total(view)
     if shows("today", Scope.REPORTS_READ):
         values["today"] = await _today(view)
     if shows("setup", Scope.TENANT_WRITE) and not view.is_demo:

@@ -75,6 +75,10 @@ class DebtPaymentRecord(_Receipt):
     """Money for a customer's debts."""
 
     allow_partial: bool = Field(default=True, description="Let it pay a part of a debt.")
+    all_debts: bool = Field(
+        default=False,
+        description="Pay what `…/debts` lists, as the console does, instead of the receivables.",
+    )
 
 
 class ProofApproval(RequestBody):

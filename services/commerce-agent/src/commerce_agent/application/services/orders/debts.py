@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Unpack
 
+from commerce_agent.application.queries.debts import DebtQueries
 from commerce_agent.application.queries.order_queries import OrderOverviews
 from commerce_agent.application.queries.receivables import ReceivableQueries, receivables_of
 from commerce_agent.application.services.payments.booking import ReceiptOptions
@@ -12,8 +13,8 @@ from commerce_agent.application.services.payments.payment_service import Nothing
 from commerce_agent.domain.entities.customer import require_real_customer
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.payments.debts import oldest_first, reached_by
-from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.services.payments.debts import by_age, oldest_first, reached_by
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -24,11 +25,18 @@ class DebtService:
     receivables: ReceivableQueries
     orders: OrderOverviews
     payments: ManualPaymentService
+    debts: DebtQueries
 
-    async def of_customer(self, tenant_id: TenantId, customer_id: CustomerId) -> list[Order]:
-        """List a customer's debts, the oldest first. Raises `WalkInCustomer`, `NothingToPay`."""
+    async def of_customer(
+        self, tenant_id: TenantId, customer_id: CustomerId, *, only_receivables: bool = False
+    ) -> list[Order]:
+        """List a customer's debts, the oldest first. Raises `WalkInCustomer`, `NothingToPay`.
+
+        ``only_receivables`` leaves out the recorded sales that have neither money nor credit.
+        """
         require_real_customer(customer_id)
-        debts = await self._find(tenant_id, customer_id)
+        find = self._find_receivables if only_receivables else self._find
+        debts = await find(tenant_id, customer_id)
         if not debts:
             raise NothingToPay("This customer has no debt to pay.")
         return debts
@@ -67,6 +75,13 @@ class DebtService:
         return payment
 
     async def _find(self, tenant_id: TenantId, customer_id: CustomerId) -> list[Order]:
+        debts = await self.debts.of_customer(tenant_id, customer_id)
+        return by_age(await self._load(tenant_id, [debt.order_id for debt in debts]))
+
+    async def _find_receivables(self, tenant_id: TenantId, customer_id: CustomerId) -> list[Order]:
         rows = await receivables_of(self.receivables, tenant_id, customer_id)
-        overviews = await self.orders.get_many(tenant_id, [row.order_id for row in rows])
-        return oldest_first(overview.order for overview in overviews.values())
+        return oldest_first(await self._load(tenant_id, [row.order_id for row in rows]))
+
+    async def _load(self, tenant_id: TenantId, order_ids: Sequence[OrderId]) -> list[Order]:
+        overviews = await self.orders.get_many(tenant_id, order_ids)
+        return [overview.order for overview in overviews.values()]

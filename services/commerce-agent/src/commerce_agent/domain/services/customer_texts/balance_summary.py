@@ -75,8 +75,9 @@ def _order_lines(order: OwedOrder, language: str, timezone: str) -> Iterator[str
     )
     if order.deducted.amount:
         yield words["deducted"].format(amount=format_money(order.deducted, language))
-    day = _day(order.due_at, language, timezone)
-    yield words["overdue" if order.is_overdue else "due"].format(day=day)
+    if order.due_at is not None:
+        day = _day(order.due_at, language, timezone)
+        yield words["overdue" if order.is_overdue else "due"].format(day=day)
     if order.has_waiting_proof:
         yield words["proof"]
 

@@ -15,10 +15,11 @@ class OwedOrder:
     total: Money
     paid: Money
     due: Money
-    due_at: datetime
+    due_at: datetime | None
     is_overdue: bool
     has_waiting_proof: bool
     is_opening_balance: bool = False
+    has_goods: bool = False
 
     @property
     def deducted(self) -> Money:
@@ -31,7 +32,7 @@ class OwedOrder:
 class CustomerBalance:
     currency: str
     orders: Sequence[OwedOrder]
-    """The earliest due date first."""
+    """The oldest first."""
     unapplied: Mapping[OrderId, int]
     """The customer's money that pays no order, in minor units, by the order it came with."""
 

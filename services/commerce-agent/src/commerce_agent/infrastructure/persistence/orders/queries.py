@@ -50,6 +50,7 @@ from commerce_agent.infrastructure.persistence.orders.conditions import (
     TO_SEND,
     is_due_on,
 )
+from commerce_agent.infrastructure.persistence.orders.debts import IS_DEBT
 from commerce_agent.infrastructure.persistence.orders.facts import read_facts
 from commerce_agent.infrastructure.persistence.orders.repository import (
     read_orders,
@@ -72,9 +73,8 @@ ORDER_NUMBER_PART = re.compile(r"(?!.*\d{7})[A-Z0-9-]*[\d-][A-Z0-9-]*")
 _AMOUNT = re.compile(r"(?![0+]\d)\D*\d.*")
 _MAX_AMOUNT = 10**10
 """Looking for an amount reads all orders too, so phone numbers must not pass for one."""
-_LEFT_ON_CREDIT = HAS_LEFT & orders.c.is_on_credit
 _TABS = {
-    OrderTab.UNPAID: IS_CONFIRMED & or_(~HAS_LEFT & ~TO_SEND, _LEFT_ON_CREDIT),
+    OrderTab.UNPAID: IS_CONFIRMED & or_(~HAS_LEFT & ~TO_SEND, IS_DEBT),
     OrderTab.TO_SEND: TO_SEND,
     OrderTab.SENT: SENT,
 }
@@ -117,7 +117,9 @@ async def order_conditions(
         conditions.append(orders.c.confirmed_at < which.placed_before)
     if not which.include_tests:
         conditions.append(~orders.c.is_test)
-    if not which.include_opening_balances:
+    if not which.include_debts:
+        conditions.append(~IS_DEBT)
+    if not which.include_opening_balances and which.tab is not OrderTab.UNPAID:
         conditions.append(COUNTS_AS_SALE)
     if which.only_tests:
         conditions.append(orders.c.is_test)
@@ -299,7 +301,9 @@ class SqlOrderOverviews(SqlQueries):
         self, tenant_id: TenantId, which: OrderFilter, *tabs: OrderTab
     ) -> Mapping[OrderTab, int]:
         async with Transaction(self._database, tenant_id) as tx:
-            where = await order_conditions(tx.connection, tenant_id, replace(which, tab=None))
+            where = await order_conditions(
+                tx.connection, tenant_id, replace(which, tab=None, include_opening_balances=True)
+            )
             query = select(*(_count(tenant_id, _TABS[each], *where) for each in tabs))
             return dict(zip(tabs, (await tx.connection.execute(query)).one(), strict=True))
 

@@ -32,8 +32,8 @@ from shared.persistence.unit_of_work import Transaction
 _DUE = orders.c.outstanding
 _COURIER = case((IS_HELD, of_courier(money_accounts.c.name)), else_="")
 _DUE_AT = func.coalesce(orders.c.due_at, orders.c.confirmed_at, orders.c.created_at).label("since")
-_IS_HANDED_OVER = orders.c.awaits_cash & (orders.c.fulfilment_status == FulfilmentStatus.DELIVERED)
-IS_OWED = (orders.c.is_on_credit | _IS_HANDED_OVER) & (_DUE > 0)
+IS_HANDED_OVER = orders.c.awaits_cash & (orders.c.fulfilment_status == FulfilmentStatus.DELIVERED)
+IS_OWED = (orders.c.is_on_credit | IS_HANDED_OVER) & (_DUE > 0)
 
 
 def is_overdue(tenant_id: TenantId | ColumnElement[Any]) -> ColumnElement[bool]:
@@ -52,6 +52,7 @@ class SqlReceivableQueries(SqlQueries):
         *,
         customer_id: CustomerId | None = None,
         overdue_only: bool = False,
+        lists_held: bool = False,
         limit: int = 50,
         cursor: str | None = None,
     ) -> Receivables:
@@ -81,6 +82,8 @@ class SqlReceivableQueries(SqlQueries):
                 .join_from(orders, customers)
                 .where(*where, IS_OWED)
             )
+            if lists_held:
+                query = query.where(orders.c.awaits_remittance)
             key = {"due_at": _DUE_AT, "id": orders.c.id}
             page = await select_page(tx.connection, query, limit, cursor, **key)
         held = summed.held if is_filtered else sum(courier.held.amount for courier in couriers)

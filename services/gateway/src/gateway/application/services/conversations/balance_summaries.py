@@ -8,13 +8,9 @@ from typing import Protocol
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
+from commerce_agent.application.queries.debts import Debt, DebtQueries
 from commerce_agent.application.queries.order_queries import OrderOverviews
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
-from commerce_agent.application.queries.receivables import (
-    Receivable,
-    ReceivableQueries,
-    receivables_of,
-)
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
@@ -76,7 +72,7 @@ class BalanceSummaries:
 
     uow: UnitOfWorkFactory
     customers: CustomerQueries
-    receivables: ReceivableQueries
+    debts: DebtQueries
     orders: OrderOverviews
     payments: CustomerPayments
     channels: ChannelQueries
@@ -84,10 +80,10 @@ class BalanceSummaries:
     conversations: ConversationService
 
     async def balance(self, tenant_id: TenantId, customer: CustomerRow) -> CustomerBalance:
-        """Return the customer's receivables, less what they have paid to a courier."""
-        rows = await receivables_of(self.receivables, tenant_id, customer.id)
-        overviews = await self.orders.get_many(tenant_id, [row.order_id for row in rows])
-        orders = [_owed_order(row, overviews[row.order_id].order) for row in rows]
+        """Return the customer's debts, and their money that pays no order."""
+        debts = await self.debts.of_customer(tenant_id, customer.id)
+        overviews = await self.orders.get_many(tenant_id, [debt.order_id for debt in debts])
+        orders = [_owed_order(debt, overviews[debt.order_id].order) for debt in debts]
 
         currency = customer.total_spent.currency
         payments = await self.payments.list(
@@ -99,11 +95,7 @@ class BalanceSummaries:
             if money and money.currency == currency and payment.is_production:
                 unapplied[payment.order_id] += money.amount
 
-        return CustomerBalance(
-            currency=currency,
-            orders=[order for order in orders if order.due.amount],
-            unapplied=unapplied,
-        )
+        return CustomerBalance(currency=currency, orders=orders, unapplied=unapplied)
 
     async def write(self, tenant_id: TenantId, customer_id: CustomerId) -> BalanceSummary:
         """Write the summary in the customer's language.
@@ -185,15 +177,16 @@ class BalanceSummaries:
         return channel_id
 
 
-def _owed_order(row: Receivable, order: Order) -> OwedOrder:
+def _owed_order(debt: Debt, order: Order) -> OwedOrder:
     return OwedOrder(
         id=order.id,
-        number=row.number,
+        number=debt.number,
         total=order.total,
         paid=Money(order.gross_paid, order.currency),
-        due=order.customer_due,
-        due_at=row.due_at,
-        is_overdue=row.is_overdue,
-        has_waiting_proof=order.proof_at is not None,
-        is_opening_balance=order.is_opening_balance,
+        due=debt.amount,
+        due_at=debt.due_at,
+        is_overdue=debt.is_overdue,
+        has_goods=debt.has_goods,
+        has_waiting_proof=debt.has_waiting_proof,
+        is_opening_balance=debt.is_opening_balance,
     )

@@ -123,10 +123,11 @@ async def payment_dialog(
     debts: Service[DebtService],
 ) -> Response:
     _require_may_collect(view)
-    await customers.get(view.tenant_id, customer_id)
+    customer = await customers.get(view.tenant_id, customer_id)
     owed = await debts.of_customer(view.tenant_id, customer_id)
     return view.fragment(
         "console/customers/record_payment.html",
+        customer=customer,
         debts=owed,
         owed=outstanding_of(owed),
         receipts=len(await receipts_of(view, owed[0].id)),

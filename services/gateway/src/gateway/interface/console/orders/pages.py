@@ -10,6 +10,7 @@ from fastapi import Depends, Query
 from starlette.responses import Response
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
+from commerce_agent.application.queries.debts import DebtSums
 from commerce_agent.application.queries.order_queries import (
     OrderFilter,
     OrderOverview,
@@ -17,7 +18,6 @@ from commerce_agent.application.queries.order_queries import (
     OrderTab,
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.queries.receivables import Receivables
 from commerce_agent.application.services.payments.corrections import can_correct, can_reverse
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
@@ -50,6 +50,13 @@ router = console_router("/console/orders", Scope.ORDERS_READ)
 
 _PAGE_SIZE: Final = 25
 _MAX_PAYMENTS: Final = 100
+_UNPAID_TAB: Final = OrderFilter(
+    statuses=[],
+    tab=OrderTab.UNPAID,
+    cash_in_statuses=True,
+    include_tests=False,
+    include_opening_balances=False,
+)
 
 Period = Literal["today", "yesterday", "week", "month", "custom"]
 
@@ -97,21 +104,29 @@ async def _order_filter(
 Filter = Annotated[OrderFilter, Depends(_order_filter)]
 
 
-async def owed_in_total(view: View) -> Receivables | None:
-    """Return the sums of the receivables, if the member may see them."""
+async def owed_in_total(view: View) -> DebtSums | None:
+    """Return the sums of what customers owe, if the member may see them."""
     if not view.caller.has_right(Right.MANAGE_ORDERS):
         return None
-    return await view.receivables.list(view.tenant_id, limit=1)
+    return await view.debt_queries.sums(view.tenant_id)
 
 
 @router.get("")
 async def order_list(view: CurrentView, which: Filter, cursor: str | None = None) -> Response:
+    """List the orders. Without a further filter, the Unpaid tab shows the debts by customer."""
     overviews = view.order_overviews
-    orders = await overviews.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor)
+    owed = await owed_in_total(view) if which.tab is OrderTab.UNPAID else None
+    is_by_customer = owed is not None and which == _UNPAID_TAB
+    debtors = None
+    if is_by_customer and cursor is None:
+        debtors = await view.debt_queries.list(view.tenant_id, limit=_PAGE_SIZE)
+    listed = replace(which, include_debts=not is_by_customer)
+    orders = await overviews.list(view.tenant_id, listed, limit=_PAGE_SIZE, cursor=cursor)
     return await view.page(
         "console/orders/list.html",
         which=which,
-        owed=await owed_in_total(view) if which.tab is OrderTab.UNPAID else None,
+        owed=owed,
+        debtors=debtors,
         is_rest_overdue=is_rest_overdue,
         orders=orders,
         photos=await line_photos(view, *(each.order for each in orders.data)),

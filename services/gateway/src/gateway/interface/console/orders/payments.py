@@ -94,10 +94,7 @@ async def payments_page(
         values = {"days": await compared(limit=_PAGE_SIZE, cursor=cursor)}
     elif tab == "owed":
         view.caller.require_right(Right.MANAGE_ORDERS)
-        owed = await view.receivables.list(
-            tenant_id, overdue_only=overdue, limit=_PAGE_SIZE, cursor=cursor
-        )
-        values = {"owed": owed, "overdue_only": overdue}
+        values = await _who_owes(view, cursor, overdue_only=overdue)
     elif tab == "received":
         values = await cash_book_values(view, cursor)
         values["has_compared"] = bool((await compared(limit=1)).data)
@@ -274,6 +271,20 @@ async def _unsettled_money(view: View, cursor: str | None) -> dict[str, Any]:
     cod = OrderFilter(awaits_cash=True, payment_method=PaymentMethod.COD, include_tests=False)
     values["has_cod"] = bool((await view.order_overviews.list(tenant_id, cod, limit=1)).data)
     return values
+
+
+async def _who_owes(view: View, cursor: str | None, *, overdue_only: bool) -> dict[str, Any]:
+    debtors = await view.debt_queries.list(
+        view.tenant_id, overdue_only=overdue_only, limit=_PAGE_SIZE, cursor=cursor
+    )
+    return {
+        "owed": await owed_in_total(view),
+        "debtors": debtors,
+        "receivables": await view.receivables.list(
+            view.tenant_id, lists_held=True, limit=_PAGE_SIZE
+        ),
+        "overdue_only": overdue_only,
+    }
 
 
 async def _with_orders(view: View, payments: Page[Payment]) -> dict[str, Any]:

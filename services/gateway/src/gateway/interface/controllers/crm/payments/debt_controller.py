@@ -1,22 +1,50 @@
-"""Routes for a customer's debts: opening balances, and a payment for the oldest first."""
+"""Routes for customers' debts: their list, opening balances, and a payment for the oldest first."""
 
 from fastapi import APIRouter
 
 from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.queries.debts import DebtQueries
 from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from gateway.crm.dependencies import CurrentCaller, Service
+from gateway.domain.entities.api_key import Right
 from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.payments.deposit_controller import Reader
 from gateway.interface.controllers.crm.payments.manual_payment_controller import Recorder
 from gateway.interface.errors import errors
+from gateway.interface.schemas.common import Cursor, Limit
+from gateway.interface.schemas.debts import DebtorsResponse
 from gateway.interface.schemas.deposits import OpeningBalanceCorrection, OpeningBalanceCreate
 from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.payments import PaymentResponse
 from gateway.interface.schemas.receipts import DebtPaymentRecord
 
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=OrderRoute)
+
+
+@router.get("/debts")
+async def list_debts(
+    tenant: Reader,
+    caller: CurrentCaller,
+    debts: Service[DebtQueries],
+    limit: Limit = 50,
+    cursor: Cursor = None,
+    customer_id: CustomerId | None = None,
+    overdue: bool = False,
+) -> DebtorsResponse:
+    """List who owes, by customer, beginning with whoever has owed the longest.
+
+    Unlike the receivables, it has every unpaid recorded sale, and no parcel whose money a courier
+    collects. Each walk-in sale has a row of its own. `overdue` selects the customers with an
+    overdue debt. A member needs the right `manage_orders`.
+    """
+    caller.require_right(Right.MANAGE_ORDERS)
+    page = await debts.list(
+        tenant, customer_id=customer_id, overdue_only=overdue, limit=limit, cursor=cursor
+    )
+    return DebtorsResponse.of(page, await debts.sums(tenant))
 
 
 @router.post(
@@ -84,7 +112,7 @@ async def record_debt_payment(
     `Idempotency-Key`, or a retry books the money again.
     """
     customer = await customers.get(tenant, customer_id)
-    owed = await debts.of_customer(tenant, customer.id)
+    owed = await debts.of_customer(tenant, customer.id, only_receivables=not body.all_debts)
     payment = await debts.pay(
         owed, method=body.method, amount=body.amount.money(), actor=caller.name, **body.options()
     )

@@ -1,0 +1,100 @@
+"""Read model of the list of who owes: what customers owe, whatever became of the goods."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Protocol
+
+from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Debt:
+    """What a customer owes on one order."""
+
+    order_id: OrderId
+    number: str
+    amount: Money
+    placed_at: datetime
+    due_at: datetime | None
+    """``None`` if no day was agreed, so that it is never overdue."""
+    is_overdue: bool
+    has_goods: bool
+    has_waiting_proof: bool
+    is_opening_balance: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Debtor:
+    """A customer who owes. Each walk-in sale has a buyer of its own."""
+
+    customer_id: CustomerId
+    customer_name: str | None
+    customer_phone: str | None
+    debts: Sequence[Debt]
+    """The oldest first."""
+    unapplied: Money
+    """Their money that pays no order. It lowers `total` only when staff apply it."""
+
+    @property
+    def is_walk_in(self) -> bool:
+        return self.customer_id == WALK_IN
+
+    @property
+    def total(self) -> Money:
+        return self._sum(self.debts)
+
+    @property
+    def overdue(self) -> Money:
+        return self._sum(debt for debt in self.debts if debt.is_overdue)
+
+    @property
+    def with_goods(self) -> Money:
+        """The part of `total` for goods that they have already."""
+        return self._sum(debt for debt in self.debts if debt.has_goods)
+
+    @property
+    def has_waiting_proof(self) -> bool:
+        return any(debt.has_waiting_proof for debt in self.debts)
+
+    def _sum(self, debts: Iterable[Debt]) -> Money:
+        return Money(sum(debt.amount.amount for debt in debts), self.unapplied.currency)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DebtSums:
+    """The whole list, in the terms of `Debtor`."""
+
+    count: int
+    """The number of debtors."""
+    total: Money
+    overdue: Money
+    with_goods: Money
+
+
+class DebtQueries(Protocol):
+    """Test orders are in none of the results."""
+
+    async def sums(self, tenant_id: TenantId) -> DebtSums: ...
+
+    async def list(
+        self,
+        tenant_id: TenantId,
+        *,
+        customer_id: CustomerId | None = None,
+        overdue_only: bool = False,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[Debtor]:
+        """List first who has owed the longest. Raises `BadCursor`, `BadLimit`.
+
+        ``overdue_only`` selects the debtors with an overdue debt, and keeps their other debts.
+        """
+        ...
+
+    async def of_customer(self, tenant_id: TenantId, customer_id: CustomerId) -> Sequence[Debt]:
+        """List all of a customer's debts, the oldest first."""
+        ...

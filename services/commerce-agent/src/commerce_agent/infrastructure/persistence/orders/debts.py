@@ -1,0 +1,180 @@
+"""The rule that makes an order its customer's debt, and the SQL queries of who owes."""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Sequence
+from typing import Final
+from uuid import UUID
+
+from sqlalchemy import BigInteger, ColumnElement, RowMapping, and_, case, cast, func, select, text
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.application.queries.debts import Debt, Debtor, DebtSums
+from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.services.customer_texts.payments import unapplied_money
+from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.courier_payouts.parcels import IS_ON_THE_ROAD
+from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED, IS_PLACED
+from commerce_agent.infrastructure.persistence.orders.receivables import IS_HANDED_OVER, is_overdue
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import COUNTS_AS_SALE, EXPIRES
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.payments.repository import to_payment
+from commerce_agent.infrastructure.persistence.payments.tables import UNSETTLED, payments
+from commerce_agent.infrastructure.persistence.tables import customers
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+from shared.persistence.mapping import from_row
+from shared.persistence.tables import tenants
+from shared.persistence.unit_of_work import Transaction
+
+_AWAITS_COURIER: Final = orders.c.awaits_remittance | (
+    IS_ON_THE_ROAD & (orders.c.uncollected < orders.c.outstanding)
+)
+IS_DEBT: Final = and_(
+    IS_PLACED,
+    IS_CONFIRMED,
+    orders.c.outstanding > 0,
+    orders.c.called_off.is_(None),
+    ~EXPIRES | orders.c.is_on_credit | IS_HANDED_OVER,
+    ~_AWAITS_COURIER,
+)
+"""An order whose customer owes all that is outstanding, and can pay it to the shop now.
+
+An order that expires or is paid at hand-over becomes one with its first money, with credit, or
+with its goods. Money for a COD parcel that has left comes from its courier first.
+"""
+_HAS_GOODS: Final = orders.c.fulfilment_status == FulfilmentStatus.DELIVERED
+_BUYER: Final = case((orders.c.customer_id == WALK_IN, orders.c.id), else_=orders.c.customer_id)
+
+
+class SqlDebtQueries(SqlQueries):
+    """SQL implementation of `DebtQueries`. It reads only orders that await payment."""
+
+    async def sums(self, tenant_id: TenantId) -> DebtSums:
+        query = select(
+            func.count(_BUYER.distinct()).label("debtors"),
+            _sum().label("total"),
+            _sum(is_overdue(tenant_id)).label("overdue"),
+            _sum(_HAS_GOODS).label("with_goods"),
+            select(tenants.c.currency).where(tenants.c.id == tenant_id).label("currency"),
+        ).where(_debts_of(tenant_id))
+        row = (await self._execute(tenant_id, query)).one()
+        return DebtSums(
+            count=row.debtors,
+            total=Money(row.total, row.currency),
+            overdue=Money(row.overdue, row.currency),
+            with_goods=Money(row.with_goods, row.currency),
+        )
+
+    async def list(
+        self,
+        tenant_id: TenantId,
+        *,
+        customer_id: CustomerId | None = None,
+        overdue_only: bool = False,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[Debtor]:
+        buyer = _BUYER.label("buyer")
+        grouped = (
+            select(buyer, orders.c.customer_id, func.min(orders.c.confirmed_at).label("since"))
+            .where(_debts_of(tenant_id))
+            .group_by(buyer, orders.c.customer_id)
+        )
+        if customer_id is not None:
+            grouped = grouped.where(orders.c.customer_id == customer_id)
+        if overdue_only:
+            grouped = grouped.having(func.bool_or(is_overdue(tenant_id)))
+        buyers = grouped.subquery()
+
+        async with Transaction(self._database, tenant_id) as tx:
+            key = {"since": buyers.c.since, "id": buyers.c.buyer}
+            page = await select_page(tx.connection, select(buyers), limit, cursor, **key)
+            debtors = await _read_debtors(tx.connection, tenant_id, page.data) if page.data else ()
+        return Page(tuple(debtors), page.next_cursor)
+
+    async def of_customer(self, tenant_id: TenantId, customer_id: CustomerId) -> Sequence[Debt]:
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = await _read_debts(tx.connection, tenant_id, [customer_id])
+        return [*map(_to_debt, rows)]
+
+
+def _debts_of(tenant_id: TenantId) -> ColumnElement[bool]:
+    return and_(orders.c.tenant_id == tenant_id, IS_DEBT, ~orders.c.is_test)
+
+
+def _sum(*conditions: ColumnElement[bool]) -> ColumnElement[int]:
+    summed = func.sum(orders.c.outstanding).filter(*conditions)
+    return cast(func.coalesce(summed, 0), BigInteger)
+
+
+async def _read_debtors(
+    connection: AsyncConnection, tenant_id: TenantId, buyers: Sequence[RowMapping]
+) -> Sequence[Debtor]:
+    customer_ids = {buyer["customer_id"] for buyer in buyers}
+    debts: dict[UUID, list[Debt]] = defaultdict(list)
+    for row in await _read_debts(connection, tenant_id, customer_ids):
+        debts[row["buyer"]].append(_to_debt(row))
+    unapplied = await _read_unapplied(connection, tenant_id, customer_ids - {WALK_IN})
+    query = select(customers.c.id, customers.c.name, customers.c.phone).where(
+        customers.c.tenant_id == tenant_id, customers.c.id.in_(customer_ids)
+    )
+    people = {row.id: row for row in await connection.execute(query)}
+
+    debtors = []
+    for buyer in buyers:
+        person = people[buyer["customer_id"]]
+        if own := debts[buyer["buyer"]]:  # else they have paid since the page was read
+            currency = own[0].amount.currency
+            debtor = Debtor(
+                customer_id=person.id,
+                customer_name=person.name,
+                customer_phone=person.phone,
+                debts=own,
+                unapplied=Money(unapplied[person.id, currency], currency),
+            )
+            debtors.append(debtor)
+    return debtors
+
+
+async def _read_debts(
+    connection: AsyncConnection, tenant_id: TenantId, customer_ids: Collection[CustomerId]
+) -> Sequence[RowMapping]:
+    query = (
+        select(
+            _BUYER.label("buyer"),
+            orders.c.id.label("order_id"),
+            orders.c["number", "outstanding", "currency", "due_at", "is_opening_balance"],
+            orders.c.confirmed_at.label("placed_at"),
+            is_overdue(tenant_id).is_(True).label("is_overdue"),
+            _HAS_GOODS.label("has_goods"),
+            orders.c.proof_at.is_not(None).label("has_waiting_proof"),
+        )
+        .where(_debts_of(tenant_id), orders.c.customer_id.in_(customer_ids))
+        .order_by(COUNTS_AS_SALE, orders.c.confirmed_at, orders.c.id)
+    )
+    return (await connection.execute(query)).mappings().all()
+
+
+def _to_debt(row: RowMapping) -> Debt:
+    return from_row(Debt, row, amount=Money(row["outstanding"], row["currency"]))
+
+
+async def _read_unapplied(
+    connection: AsyncConnection, tenant_id: TenantId, customer_ids: Collection[CustomerId]
+) -> Counter[tuple[CustomerId, str]]:
+    """Add up the customers' real money that pays no order, by customer and currency."""
+    payer = select(orders.c.customer_id).filter_by(tenant_id=tenant_id, id=payments.c.order_id)
+    query = select(payments, payer.label("payer")).where(
+        payments.c.tenant_id == tenant_id,
+        text(f"({UNSETTLED})"),
+        payments.c.is_production,
+        payer.scalar_subquery().in_(customer_ids),
+    )
+    unapplied: Counter[tuple[CustomerId, str]] = Counter()
+    for row in (await connection.execute(query)).mappings():
+        if money := unapplied_money(to_payment(row)):
+            unapplied[row["payer"], money.currency] += money.amount
+    return unapplied

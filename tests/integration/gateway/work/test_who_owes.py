@@ -1,0 +1,194 @@
+"""One list says who owes, and everything on it can be paid."""
+
+import html
+import re
+
+import pytest
+from playwright.async_api import expect
+
+from commerce_agent.domain.value_objects.ids import WALK_IN
+from tests.integration.gateway.console.payments.test_debts import form_of, old_debt, tab
+from tests.integration.gateway.work.test_proposals import sale as sale
+from tests.support.browser import open_browser
+from tests.support.console import PHONE, page_problems
+from tests.support.counter import placed
+from tests.support.gateway.app import a_customer, a_key, is_problem
+from tests.support.gateway.console import console_member, copied, text_of
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.gateway.returns import idr
+from tests.support.gateway.served import served
+from tests.support.gateway.shirt_shop import shirts as shirts
+
+UNPAID = "/console/orders?tab=unpaid"
+OWED = "/console/payments?tab=owed"
+
+
+async def listed(api, query=""):
+    """Return what is owed on each order, after checking that the sums agree."""
+    found = await api.must("GET", f"/debts{query}")
+    owed = {d["order_id"]: d["amount"]["amount"] for row in found["data"] for d in row["debts"]}
+    if not query:
+        assert found["count"] == len(found["data"])
+        for name in ("total", "overdue", "with_goods"):
+            assert found[name]["amount"] == sum(row[name]["amount"] for row in found["data"])
+    return owed
+
+
+async def sums_shown(http, owner, customer):
+    pages = ("/console/home", UNPAID, "/console/payments", OWED, f"/console/customers/{customer}")
+    pattern = r"(?:still owed|Customers owe you|Owes you)(?:\s|<[^>]+>)*(Rp[\d.]*\d)"
+    found = [re.search(pattern, await text_of(http, url, owner)) for url in pages]
+    return {match and match[1] for match in found}
+
+
+async def record(sale, quantity, **fields):
+    proposal = await sale.order(quantity=quantity, **fields)
+    assert await sale.tap(proposal, total=quantity * 100_000) == "done"
+    return str((await sale.stored("orders", "id"))[-1])
+
+
+@pytest.mark.quick
+async def test_recorded_sales_are_owed_whatever_became_of_their_goods(sale, http, owner):
+    to_make = await record(sale, 1, on_credit=True)
+    unpaid = await record(sale, 2)
+    taken = await record(sale, 3, on_credit=True, is_handed_over=True)
+    may_expire = await sale.by_hand(quantity=4)
+    work = sale.work
+
+    assert await listed(work) == {to_make: 100_000, unpaid: 200_000, taken: 300_000}
+    assert await sums_shown(http, owner, sale.customer) == {"Rp600.000"}
+    debts, waiting = (await sale.page(UNPAID)).split("Waiting for payment, and not owed yet")
+    assert "Has goods for Rp300.000" in debts
+    assert re.findall(r'<tr id="o([^"]+)"', waiting) == [may_expire["number"]]
+    assert re.search(r"Unpaid <b[^>]*>4<", debts)
+    statement = await http.get(f"/console/customers/{sale.customer}/balance", headers=owner)
+    assert "*Total tagihan: Rp600.000*" in html.unescape(copied(statement))
+
+    url = f"/console/customers/{sale.customer}/record-payment"
+    for amount, left in (("150.000", {unpaid: 150_000, taken: 300_000}), ("450.000", {})):
+        form = await form_of(sale, url, owner, method="cash", amount=amount)
+        assert (await http.post(url, data=form, headers=owner)).status_code == 204
+        assert await listed(work) == left
+
+
+async def test_a_program_opts_in_to_paying_what_is_no_receivable(sale, http, gateway_db):
+    shop = sale.work.shop
+    key = await a_key(gateway_db, shop)
+    unpaid = await record(sale, 2)
+    url = f"/customers/{sale.customer}/record-payment"
+    body = {"method": "cash", "amount": 50_000}
+
+    assert (await sale.work.must("GET", "/receivables"))["count"] == 0
+    refused = await http.post(f"/v1/crm/tenants/{shop.id}{url}", json=body, headers=key)
+    is_problem(refused, 409, "nothing_to_pay")
+    await sale.work.must("POST", url, body | {"all_debts": True})
+
+    assert await listed(sale.work) == {unpaid: 150_000}
+
+
+async def test_what_is_a_customers_debt_and_what_is_not(shirts, http, owner, gateway_db):
+    old = await old_debt(shirts, 185_000)
+    with_deposit = await shirts.placed(L=2)
+    await shirts.pay(with_deposit, 50_000, allow_partial=True)
+    waived = await shirts.placed(L=1)
+    await shirts.pay(waived, 60_000, allow_partial=True)
+    await shirts.do(waived, "waive", reason="Ikhlas")
+    await shirts.pay(await shirts.placed(L=1), 130_000, "bank_transfer", allow_overpayment=True)
+    taken = await tab(shirts)
+    await shirts.do(await shirts.sent_cod(L=1), "deliver")
+    on_the_road = await shirts.placed("cod", L=1)
+    await shirts.pay(on_the_road, 20_000, allow_partial=True)
+    await shirts.do(on_the_road, "ship")
+    await shirts.placed("cash", L=1)
+    await shirts.do(
+        await shirts.do(await shirts.placed("cash", M=1), "collect-later"), "cancel", reason="Batal"
+    )
+    test_order = await old_debt(shirts, 1_000)
+    await gateway_db.execute("UPDATE orders SET is_test = true WHERE id = $1", test_order["id"])
+
+    owed = {old["id"]: 185_000, with_deposit["id"]: 150_000, taken["id"]: 100_000}
+    assert list((await listed(shirts)).items()) == list(owed.items())
+    assert await sums_shown(http, owner, shirts.customer) == {"Rp435.000"}
+    page = await text_of(http, OWED, owner)
+    assert "You hold Rp30.000" in page
+    assert "Has goods for Rp285.000" in page
+
+    body = {"method": "cash", "amount": idr(435_000), "all_debts": True}
+    await shirts.must("POST", f"/customers/{shirts.customer}/record-payment", body)
+    assert await sums_shown(http, owner, shirts.customer) == {None, "Rp0"}
+    receivables = await shirts.must("GET", "/receivables")
+    assert receivables["held_by_couriers"]["amount"] == 100_000
+
+
+async def test_the_list_is_paged_and_filtered_by_customer(shirts, gateway_db, shop):
+    debts = []
+    for number in range(3):
+        shirts.customer = await a_customer(gateway_db, shop, "Sari", f"+62812000000{number}")
+        debts.append((await old_debt(shirts, 10_000))["id"])
+    late = (await old_debt(shirts, 5_000))["id"]
+    await gateway_db.execute(
+        "UPDATE orders SET due_at = now() - interval '3 days' WHERE id = $1", late
+    )
+
+    first = await shirts.must("GET", "/debts?limit=2")
+    assert (first["count"], first["total"]["amount"], len(first["data"])) == (3, 35_000, 2)
+    last = {debts[2]: 10_000, late: 5_000}
+    for query in (
+        f"cursor={first['next_cursor']}",
+        "overdue=true",
+        f"customer_id={shirts.customer}",
+    ):
+        assert await listed(shirts, f"?{query}") == last
+    assert len(await listed(shirts)) == 4
+
+
+async def test_each_walk_in_sale_has_its_own_row(orders_api, http, owner):
+    sales = [await placed(orders_api, owner, paid_now="cash") for _ in range(2)]
+    for order in sales:
+        await orders_api.must("POST", f"/orders/{order['id']}/reverse-payment", {"reason": "Palsu"})
+
+    rows = (await orders_api.must("GET", "/debts"))["data"]
+    assert [(row["customer_id"], len(row["debts"])) for row in rows] == [(str(WALK_IN), 1)] * 2
+    url = f"/console/orders/{sales[0]['id']}/record-payment"
+    assert url in await text_of(http, UNPAID, owner)
+    form = await form_of(orders_api, url, owner, method="cash", amount="66.000")
+    assert (await http.post(url, data=form, headers=owner)).status_code == 204
+    assert await listed(orders_api) == {sales[1]["id"]: 66_000}
+
+
+async def test_a_member_who_may_not_manage_orders_sees_orders_but_no_sums(shirts, gateway_db, shop):
+    order = await tab(shirts)
+    member, headers = await console_member(gateway_db, shop, "agent", preset="chat")
+    await shirts.must("PATCH", f"/members/{member}", {"rights": []})
+
+    assert order["number"] in await text_of(shirts.http, UNPAID, headers)
+    for url in ("/console/home", UNPAID, "/console/payments"):
+        assert "still owed" not in await text_of(shirts.http, url, headers)
+
+
+@pytest.mark.browser
+async def test_a_debt_is_paid_from_its_row_on_a_phone(shirts, owner, gateway_db):
+    await old_debt(shirts, 185_000)
+    for _ in range(3):
+        await tab(shirts)
+    await shirts.do(await shirts.placed("cash", L=1), "collect-later")
+    await shirts.placed(L=1)
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(viewport=PHONE, locale="id", has_touch=True)
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        for path in ("/console/home", OWED, UNPAID):
+            await page.goto(url + path)
+            assert await page_problems(page) == []
+
+        row = page.locator(".debtors > li")
+        await row.get_by_role("button", name="Catat pembayaran").tap()
+        await page.locator("#modal [name=amount]").fill("485.000")
+        await page.locator("#modal").get_by_role("button", name="Catat pembayaran").tap()
+        await expect(row.locator("strong")).to_have_text("Rp100.000")
+        await expect(row).not_to_contain_text("terima barang")
+
+        await row.locator(".row-link").tap()
+        await expect(page.locator(".stat").first).to_contain_text("Rp100.000")
