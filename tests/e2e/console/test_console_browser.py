@@ -158,7 +158,7 @@ async def test_customer_text_is_escaped_and_a_hand_over_shows_its_reason(
         await sign_in(page, email)
         person = page.locator(".person")
         await person.wait_for()
-        assert await page.locator(".person .owner").inner_text() == "Staff"
+        assert await page.locator(".person .owner").inner_text() == "You"
         await person.click()
         bubble = page.locator(".row.in .text")
         await bubble.wait_for()

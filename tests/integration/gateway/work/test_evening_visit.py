@@ -1,5 +1,6 @@
 """What an owner who works alone meets on her one visit of the day."""
 
+import re
 from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
@@ -98,13 +99,25 @@ async def test_a_day_without_an_hour_shows_none(sale, clock, has_hour):
     assert (f"{clock:%H:%M}" in time_text(at, "en")) is has_hour
 
 
-async def test_her_wholesale_price_is_not_unusual(sale):
+async def test_a_price_that_the_customer_had_before_is_not_unusual(sale):
+    first = await sale.order(price=rp(90_000))
+    assert "Rp90.000 as agreed, usually" in await sale.page()
+    assert await sale.tap(first, total=180_000) == "done"
+
+    await sale.order(price=rp(90_000), quantity=3)
+    await sale.order(price=rp(80_000), quantity=4)
+
+    assert re.findall(r"(Rp[\d.]+) as agreed", await sale.page()) == ["Rp80.000"]
+
+
+@pytest.mark.parametrize("quantity", [1, 2])
+async def test_her_wholesale_price_is_not_unusual(sale, quantity):
     item = sale.work._items["GAMIS-M"]
     variant = f"/products/{item['product_id']}/variants/{item['variant_id']}"
     await sale.work.must(
         "PATCH", variant, {"quantity_prices": [{"min_quantity": 2, "price": 90_000}]}
     )
 
-    await sale.order(price=rp(90_000))
+    await sale.order(price=rp(90_000), quantity=quantity)
 
     assert "usually" not in await sale.page()

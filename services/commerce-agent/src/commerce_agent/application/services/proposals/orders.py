@@ -8,7 +8,7 @@ from commerce_agent.application.services.orders.recorded_sales import RecordedSa
 from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
-from commerce_agent.domain.services.orders.agreed_prices import specially_priced
+from commerce_agent.domain.services.orders.agreed_prices import is_usual_price, specially_priced
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import CustomerId
@@ -34,6 +34,8 @@ class Difference:
     name: str = ""
     """The line's label, for a price."""
     unit: Unit = NO_UNIT
+    is_usual: bool = False
+    """It is a price that the shop often gives, so staff need not look at it."""
     """The line's unit. The prices are those of its step."""
 
 
@@ -64,11 +66,23 @@ def new_order(
     )
 
 
-def differences(proposed: ProposedOrder, order: Order) -> list[Difference]:
-    """Compare what was said with the catalogue, the usual fee and the priced order."""
+def differences(
+    proposed: ProposedOrder, order: Order, earlier: Sequence[Order] = ()
+) -> list[Difference]:
+    """Compare what was said with the catalogue, the usual fee and the priced order.
+
+    ``earlier`` are the customer's recent orders.
+    """
     found = [
-        Difference(DifferenceKind.PRICE, line.unit_price, usual, line.label, line.unit)
-        for line, usual in specially_priced(order)
+        Difference(
+            DifferenceKind.PRICE,
+            line.unit_price,
+            listed,
+            line.label,
+            line.unit,
+            is_usual=is_usual_price(line, order, earlier),
+        )
+        for line, listed in specially_priced(order)
     ]
     amounts = (
         (DifferenceKind.SHIPPING_FEE, proposed.deal.shipping_fee, usual_fee(order)),

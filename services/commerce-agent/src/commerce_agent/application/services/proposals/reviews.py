@@ -1,6 +1,8 @@
 """Reviews a chat's proposals: prices each, or names its obstacle."""
 
 from dataclasses import dataclass, replace
+from datetime import timedelta
+from typing import Final
 
 from commerce_agent.application.services.conversations.recorded_proposals import (
     find_in_books,
@@ -27,6 +29,9 @@ from commerce_agent.domain.services.proposals.stated_totals import (
 )
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.ids import ConversationId, TenantId
+
+_USUAL_PRICE_AGE: Final = timedelta(days=45)
+"""Covers a customer who orders once a month."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,14 +119,11 @@ class ProposalReviews:
         try:
             new = new_order(proposed, review.customer_id, actor=PLATFORM)
             order = await self.orders.quote(tenant_id, new, warnings=warnings)
-            review = replace(
-                review,
-                order=order,
-                total=order.total,
-                differences=differences(proposed, order),
-                warnings=warnings,
-            )
+            review = replace(review, order=order, total=order.total, warnings=warnings)
             async with self.uow(tenant_id) as uow:
+                since = proposed.agreed_at - _USUAL_PRICE_AGE
+                earlier = await uow.proposals.orders_since(review.customer_id, since)
+                review = replace(review, differences=differences(proposed, order, earlier))
                 await _require_same_basket(uow, proposed)
                 # a change may use the units that its original holds
                 if proposed.replaces is None and not review.corrects_stock:

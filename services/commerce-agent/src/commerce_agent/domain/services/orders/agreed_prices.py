@@ -54,6 +54,18 @@ def specially_priced(order: Order) -> list[tuple[OrderLine, Money]]:
     ]
 
 
+def is_usual_price(line: OrderLine, order: Order, earlier: Sequence[Order]) -> bool:
+    """Check for one of the variant's quantity prices, or for one that the customer had before."""
+    wholesale = (
+        step.price + line.surcharge
+        for sheet in order.terms.sheets
+        for step in sheet.lower.by_quantity.get(line.variant_id, ())
+    )
+    sold = (old for sale in earlier for old in sale.lines)
+    given = (old.unit_price for old in sold if old.variant_id == line.variant_id)
+    return line.unit_price in (*wholesale, *given)
+
+
 def _agreed_price(line: OrderLine, unit_price: Money, product: Product) -> AgreedPrice:
     own = product.variant(line.variant_id)
     alike = frozenset(

@@ -1,7 +1,7 @@
 """Turns one order of ``propose`` into a sale on staff's terms."""
 
 from dataclasses import dataclass, replace
-from datetime import datetime, time
+from datetime import datetime
 from typing import Final, cast
 from zoneinfo import ZoneInfo
 
@@ -31,7 +31,12 @@ from commerce_agent.domain.services.proposals.evidence import (
 from commerce_agent.domain.services.proposals.terms import Favour, TermsCheck
 from commerce_agent.domain.services.proposals.transcript import Lines
 from commerce_agent.domain.value_objects.catalogue.units import PriceNotInSteps
-from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.delivery import (
+    END_OF_DAY,
+    PICK_UP,
+    Delivery,
+    DeliveryMethod,
+)
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.llm.proposals.arguments import (
     ItemArguments,
@@ -49,7 +54,6 @@ _UNEVEN_PRICE: Final = (
     "This price of {name} does not divide into its steps. Leave it out, and give goods_total if"
     " staff named the sum."
 )
-_END_OF_DAY: Final = time(23, 59)
 _UNNAMED_ADDRESS: Final = {"id": "Alamat tidak disebut di chat", "en": "No address in the chat"}
 
 
@@ -183,7 +187,7 @@ class OrderReader:
         if abs(at.year - self.context.now.year) > 1:
             raise Unfounded("The year of a time is wrong.")
         if ":" not in text:
-            at = datetime.combine(at, _END_OF_DAY)
+            at = datetime.combine(at, END_OF_DAY)
         return at.replace(tzinfo=at.tzinfo or ZoneInfo(self.context.timezone))
 
 
