@@ -20,7 +20,7 @@ from commerce_agent.domain.entities.orders.errors import (
     OrderNotOpen,
     RecapOutdated,
 )
-from commerce_agent.domain.entities.orders.fulfilment import Fulfilment
+from commerce_agent.domain.entities.orders.hand_over import HandOver
 from commerce_agent.domain.entities.orders.line import OrderLine, PriceChange
 from commerce_agent.domain.entities.orders.opening_balance import OpeningBalance
 from commerce_agent.domain.entities.orders.refund_book import RefundBook
@@ -75,7 +75,7 @@ _CANCELLATION_CHECK_TIMEOUT = timedelta(minutes=1)
 
 
 @dataclass(eq=False, kw_only=True)
-class Order(Negotiation, Approval, Fulfilment, OpeningBalance, RefundBook):
+class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook):
     """One customer's purchase, in one currency.
 
     Lines, delivery and charges can change only in a draft, and each change invalidates the recap.

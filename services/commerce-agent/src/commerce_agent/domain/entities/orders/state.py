@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import TypedDict
+from uuid import UUID
 
 from commerce_agent.domain.entities.orders.errors import illegal_transition
 from commerce_agent.domain.entities.orders.line import OrderLine
@@ -122,6 +123,12 @@ class OrderState(Aggregate):
     """When money last came, or staff last dealt with what is unpaid."""
     lost_time_added_at: datetime | None = None
     """When an outage last moved ``expires_at``. No time before this is added again."""
+    hand_over_proposed_at: datetime | None = None
+    """The time of a message which shows that the customer has the goods of a recorded sale."""
+    hand_over_message_id: UUID | None = None
+    """That message. It stays when staff decline, so that it is not proposed again."""
+    hand_over_declined_at: datetime | None = None
+    """When staff last said that they still have the goods."""
     at_counter: bool = field(default=False, init=False)
     """True while it is placed and handed over in one step. Only its events store this."""
     is_beside_basket: bool = field(default=False, init=False)

@@ -16,7 +16,11 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from commerce_agent.domain.value_objects.order_status import OPEN_STATUSES, OrderStatus
+from commerce_agent.domain.value_objects.order_status import (
+    IN_PROGRESS_STATUSES,
+    OPEN_STATUSES,
+    OrderStatus,
+)
 from shared.channels.waiting_sql import AWAITS_APPROVAL, HAS_WAITING_DEAL, HAS_WAITING_REQUEST
 from shared.persistence.metadata import belongs_to, metadata, sql_list, tenant_id, timestamp_column
 
@@ -29,6 +33,9 @@ IS_STALE = (
 IS_UNPAID = "outstanding > 0"
 HAS_RECIPIENT = "(delivery ->> 'recipient_name') <> '' or (delivery ->> 'recipient_phone') <> ''"
 HAS_PAYMENT_QUESTION = "status = 'confirmed' and payment_question_at is not null"
+IS_UNDELIVERED = (
+    f"status in ({sql_list(IN_PROGRESS_STATUSES)}) and fulfilment_status <> 'delivered'"
+)
 IS_COLLECTION_STALE = (
     # The first condition follows from the last, which the planner cannot estimate.
     "(awaits_remittance or courier_holds > 0) and not is_test"
@@ -98,6 +105,9 @@ orders = Table(
     Column("is_recorded", Boolean, nullable=False, server_default="false"),
     Column("is_silent", Boolean, nullable=False, server_default="false"),
     Column("is_opening_balance", Boolean, nullable=False, server_default="false"),
+    timestamp_column("hand_over_proposed_at"),
+    Column("hand_over_message_id", UUID),
+    timestamp_column("hand_over_declined_at"),
     timestamp_column("due_date"),
     timestamp_column("due_from"),
     timestamp_column("overdue_at"),
@@ -193,6 +203,11 @@ orders = Table(
     Index("ix_orders_approvals", "tenant_id", postgresql_where=text(AWAITS_APPROVAL)),
     Index("ix_orders_payment_questions", "tenant_id", postgresql_where=text(HAS_PAYMENT_QUESTION)),
     Index("ix_orders_waiting_requests", "tenant_id", postgresql_where=text(HAS_WAITING_REQUEST)),
+    Index(
+        "ix_orders_to_hand_over",
+        "tenant_id",
+        postgresql_where=text(f"is_recorded and {IS_UNDELIVERED}"),
+    ),
     Index("ix_orders_stale", "tenant_id", "id", postgresql_where=text(IS_STALE)),
     Index("ix_orders_holds", "expires_at", postgresql_where=text("status = 'confirmed'")),
 )
@@ -280,6 +295,8 @@ stock_movements = Table(
     Column("receipt_id", UUID),
     Column("return_id", UUID),
     Column("corrected_for", UUID),  # the order whose sale raised the count
+    Column("set_aside", Integer),  # of a count of the shelf: the units that it left to orders
+    Column("explains", UUID),  # the count that had missed the goods of ``corrected_for``
     Column("cost", BigInteger),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
@@ -298,6 +315,13 @@ stock_movements = Table(
     ),
     Index("ix_stock_movements_variant", "tenant_id", "variant_id"),
     Index("ix_stock_movements_order", "tenant_id", "order_id"),
+    Index(
+        "ix_stock_movements_adjustments",
+        "tenant_id",
+        "variant_id",
+        "created_at",
+        postgresql_where=text("order_id is null"),
+    ),
     Index(
         "uq_stock_movements_receipt",
         "tenant_id",
