@@ -1,14 +1,22 @@
 """The clothes shop with a bank account, whose owner works on the bank page."""
 
+import random
 import re
 from datetime import datetime, timedelta
 from decimal import Decimal
+from functools import partial
 from html import unescape
 from zoneinfo import ZoneInfo
 
 import pytest_asyncio
 
+from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.tasks import BANK_MATCH_TASK
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
+from shared.messaging.port import Queue
+from shared.messaging.rows import QueueRows
+from shared.persistence.database import open_database
 from tests.support.gateway.console import text_of
 from tests.support.gateway.orders import SELLING
 from tests.support.gateway.payments import ACCOUNT
@@ -70,6 +78,22 @@ class BankingShop(RefundingShop):
         response = await self.submit(f"/lines/{line}/{action}", **form)
         assert "x-done" in response.headers, response.text
 
+    async def is_on_home(self):
+        return "Transfers to confirm" in await text_of(self.api.http, "/console/home", self.owner)
+
+    async def run_tasks(self):
+        """Run the shop's queued searches and matches now."""
+        is_own = "kind = 'bank_lines.match' AND tenant_id = $1"
+        due = f"UPDATE queue_messages SET available_at = platform_now() WHERE {is_own}"
+        await self.db.execute(due, self.shop.id)
+        async with open_database(self.db.settings) as database:
+            service = BankLineService(partial(SqlUnitOfWork, database), random.Random(1))
+            queue = QueueRows(database, lease=timedelta(seconds=30))
+            while claims := (await queue.claim_due(Queue.CRM_TASKS, 100)).claims:
+                for claim in claims:
+                    if (claim.kind, claim.tenant_id) == (BANK_MATCH_TASK, self.shop.id):
+                        await service.handle(claim)
+
     async def suggestion(self, line):
         """Return the label of a line's button."""
         actions = (await self.page(f"?line={line}")).partition('class="bank-actions"')[2]
@@ -86,6 +110,16 @@ class BankingShop(RefundingShop):
         assert "/accept?" in address
         response = await self.submit(address)
         assert "x-done" in response.headers, response.text
+
+    async def chooses(self, line):
+        """Open the choices of a line that has only its amount, and accept the first."""
+        choices = await self.page(await self.first_button(line))
+        assert "Only the amount fits" in choices
+        response = await self.submit(self.first_choice(choices))
+        assert "x-done" in response.headers, response.text
+
+    def first_choice(self, choices):
+        return unescape(re.search(r'hx-post="(.*?)"', choices)[1]).removeprefix(PAGE)
 
 
 def _exact(money):

@@ -368,7 +368,7 @@ async def test_an_old_statement_pays_nothing_and_queues_nothing(shop, order):
     assert await shop.db.fetch("SELECT 1 FROM queue_messages WHERE kind LIKE 'bank%'") == []
 
 
-async def test_a_recorded_move_accounts_for_the_line(shop, order):
+async def test_a_recorded_move_and_an_order_of_one_amount_leave_the_choice_to_staff(shop, order):
     async with shop.orders.uow(shop.tenant_id) as uow:
         accounts = {account.kind: account.id for account in await uow.money_accounts.all()}
         move = await move_money(uow, accounts["cash"], accounts["bank"], order.total, actor="Dewi")
@@ -376,7 +376,9 @@ async def test_a_recorded_move_accounts_for_the_line(shop, order):
 
     line = await transfer(shop, order.total.amount)
 
-    assert line.entry_ids == [move.arrived.id]
+    found = (await shop.bank.suggestions(shop.tenant_id, [line]))[line.id]
+    assert [each.order_id for each in found.orders] == [order.id]
+    assert [each.id for each in found.entries] == [move.arrived.id]
 
 
 @pytest.mark.parametrize("read", [False, True])

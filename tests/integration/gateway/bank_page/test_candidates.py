@@ -42,12 +42,12 @@ def total(order):
     return order["total"]["amount"]
 
 
-async def next_order(bank, earlier):
-    """Place an order of Rp212.000 for the same customer."""
+async def next_order(bank, earlier, quantity=2):
+    """Place an order, by default of Rp212.000, for the same customer."""
     parcel = {"method": "shipping", "address": ADDRESS, "recipient_phone": "081234567890"}
     body = {
         "customer_id": earlier["customer_id"],
-        "items": [bank.item("GAMIS-M") | {"quantity": 2}],
+        "items": [bank.item("GAMIS-M") | {"quantity": quantity}],
         "payment_method": "bank_transfer",
         "delivery": parcel,
     }
@@ -69,7 +69,7 @@ async def delivered_parcels(bank, count):
 async def test_a_near_amount_pays_its_order_with_one_tap(coded, came):
     order = await coded.placed()
 
-    await coded.accepts(await coded.reports(came))
+    await coded.accepts(await coded.reports(came, "CR SARI"))
 
     assert await coded.state(order) == ("paid", came, 0)
 
@@ -101,7 +101,7 @@ async def test_one_transfer_for_two_orders_takes_one_tap(coded, recorded, has_co
     for order in orders[:recorded]:
         await coded.record(order, total(order))
     came = sum(map(total, orders)) if has_codes else 324_000
-    line = await coded.reports(came)
+    line = await coded.reports(came, "CR SARI")
 
     await coded.accepts(line)
 
@@ -111,16 +111,12 @@ async def test_one_transfer_for_two_orders_takes_one_tap(coded, recorded, has_co
     assert await coded.holds("bank") == sum(map(total, orders[:recorded]))
 
 
-@pytest.mark.parametrize(("sender", "warns"), [("MAMA", True), ("SARI", False)])
-async def test_a_line_warns_if_only_its_amount_points_to_the_order(coded, sender, warns):
-    await coded.placed(name="Sari")
+async def test_a_common_amount_alone_takes_a_choice_with_a_warning(coded):
+    order = await coded.placed(name="Sari")
 
-    line = await coded.reports(112_000, f"TRSF E-BANKING CR {sender}")
+    await coded.chooses(await coded.reports(112_000, "TRSF E-BANKING CR MAMA"))
 
-    page = await coded.page(f"?line={line}")
-    button = page.partition('class="bank-actions"')[2].partition("</button>")[0]
-    assert ("Only the amount fits" in page) is warns
-    assert ("primary" in button) is not warns
+    assert await coded.state(order) == ("paid", 112_000, 0)
 
 
 async def assert_is_asked_about(bank, line, order):
@@ -162,7 +158,7 @@ async def test_a_receipt_in_another_lines_exact_sum_is_not_offered_for_a_near_am
     other = await coded.placed(name="Rina")
     await coded.reports(total(first) + total(second))
 
-    await coded.accepts(await coded.reports(112_000))
+    await coded.chooses(await coded.reports(112_000))
 
     assert await coded.state(other) == ("paid", 112_000, 0)
     assert await coded.state(first) == ("paid", total(first), 0)
@@ -253,8 +249,8 @@ async def test_a_recorded_receipt_is_a_choice_if_another_order_seems_paid_too(
 
 async def test_a_stale_button_pays_nothing_once_the_money_is_recorded(coded):
     order = await coded.placed()
-    button = await coded.first_button(await coded.reports(112_000))
-    other = await coded.placed(name="Rina")
+    button = await coded.first_button(await coded.reports(112_000, "CR SARI"))
+    other = await next_order(coded, order, quantity=1)
     await coded.record(other, total(other))
 
     assert (await coded.submit(button)).status_code == 409
@@ -441,7 +437,7 @@ async def test_a_late_transfer_opens_the_orders_form_only_while_the_goods_are_go
         await uow.stock.release(late)
         await uow.commit()
     other, _ = [await bank.placed(("GAMIS-M", 18)) for _ in range(2)]
-    line = await bank.reports(total(order))
+    line = await bank.reports(total(order), "CR SARI")
 
     form = await bank.submit(await bank.first_button(line))
     assert "Which orders does it pay?" in form.text

@@ -16,10 +16,10 @@ from tests.support.gateway.payments import ACCOUNT
 @pytest.mark.quick
 async def test_a_suggested_order_is_paid_with_one_tap_and_undone(bank):
     order = await bank.placed()
-    line = await bank.reports(112_000)
+    line = await bank.reports(112_000, "TRSF CR SARI")
     assert order["number"] in await bank.suggestion(line)
 
-    await bank.does(line, f"accept?candidate={order['id']}")
+    await bank.accepts(line)
     assert await bank.state(order) == ("paid", 112_000, 0)
     assert order["number"] in await bank.page("?show=all")
 

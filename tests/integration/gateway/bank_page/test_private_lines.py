@@ -31,10 +31,6 @@ async def offered(bank):
     return set(re.findall(r'name="line" value="(.*?)"', dialog))
 
 
-async def is_on_home(bank):
-    return "Transfers to confirm" in await text_of(bank.api.http, "/console/home", bank.owner)
-
-
 @pytest.mark.quick
 async def test_one_tap_marks_a_line_and_changes_no_profit_and_no_account(bank):
     account = await bank.account("bank")
@@ -83,12 +79,14 @@ async def test_the_rest_is_marked_as_far_as_it_was_seen_and_still_fits_nothing(b
 async def test_a_credit_returns_for_a_new_order_but_not_for_a_rejected_one(bank):
     await bank.placed()
     line = await bank.reports(112_000)
-    assert await is_on_home(bank)
+    assert await bank.is_on_home()
     await bank.does(line, "private")
-    assert (await shown(bank), await is_on_home(bank)) == ([], False)
+    assert (await shown(bank), await bank.is_on_home()) == ([], False)
 
+    await bank.run_tasks()
     order = await bank.placed()
-    assert (await shown(bank), await is_on_home(bank)) == ([line], True)
+    await bank.run_tasks()
+    assert (await shown(bank), await bank.is_on_home()) == ([line], True)
     assert await listed(bank, "/returned") == {line}
     assert await offered(bank) == set()
 
@@ -103,7 +101,7 @@ async def test_a_credit_does_not_return_for_the_receipt_of_a_rejected_order(bank
 
     await bank.record(order, 112_000)
 
-    assert (await shown(bank), await is_on_home(bank)) == ([], False)
+    assert (await shown(bank), await bank.is_on_home()) == ([], False)
 
 
 async def test_all_pages_of_private_lines_share_one_search(bank, monkeypatch):

@@ -78,9 +78,7 @@ class Owner:
             dialog = await self.phone.tap(row.css_first('[hx-get$="/expense"]'))
             await self._save(dialog, dialog.css_first("[value=packaging]"))
             return
-        is_asked = "Check the sender" in row.text()
-        button = _NOT_THE_SHOPS if is_asked and movement.kind == "private" else "button"
-        dialog = await self.phone.tap(row.css_first(f".bank-actions {button}"))
+        dialog = await self.phone.tap(row.css_first(".bank-actions button"))
         while dialog:
             dialog = await self._answer(dialog)
 

@@ -11,6 +11,7 @@ from typing import Any, Final, Generic, TypeVar
 
 from commerce_agent.application import tasks
 from commerce_agent.application.services import expenses
+from commerce_agent.application.services.bank_links.open_credits import plan_search
 from commerce_agent.application.services.conversations.ai_modes import follow_shop_settings
 from commerce_agent.application.services.conversations.order_follow_up import update_chat_states
 from commerce_agent.application.services.conversations.participants import release_assignments
@@ -129,6 +130,9 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
         OrderPartPaid: tasks.part_paid_notification,
         PaymentRefunded: tasks.refund_notification,
         PaymentReceived: tasks.unmatched_payment_notification,
+    }),
+    "bank lines": Batch({
+        OrderConfirmed | OrderCorrected | OrderPartPaid | OrderReopened: plan_search,
     }),
     "deals": Enqueue({
         OrderDealProposed | OrderDealDecided: tasks.deal_follow_up,

@@ -303,6 +303,13 @@ def bank_match_task() -> Task:
     return Task(queue=Queue.CRM_TASKS, kind=BANK_MATCH_TASK, key="new", delay=timedelta(minutes=1))
 
 
+def bank_candidates_task() -> Task:
+    """Build the task that searches a shop's open credits again. Several orders share one."""
+    return Task(
+        queue=Queue.CRM_TASKS, kind=BANK_MATCH_TASK, key="candidates", delay=timedelta(seconds=10)
+    )
+
+
 def qris_settlement_task() -> Task:
     """Build the task that matches a shop's QRIS settlements with its new receipts."""
     return Task(queue=Queue.CRM_TASKS, kind=BANK_MATCH_TASK, key="qris")

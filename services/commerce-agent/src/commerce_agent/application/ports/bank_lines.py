@@ -8,9 +8,10 @@ from uuid import UUID
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.bank_lines.candidates import OpenOrder
+from commerce_agent.domain.services.bank_lines.candidates import OpenOrder, PaidByLine
 from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
 from commerce_agent.domain.services.bank_lines.paying import Claimant
+from commerce_agent.domain.services.bank_lines.proposals import CustomersProposal
 from commerce_agent.domain.services.bank_lines.qris_settlements import QrisReceipt
 from commerce_agent.domain.services.payments.near_amounts import NearRange
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
@@ -112,6 +113,24 @@ class BankMatchStore(Protocol):
         """Return the unpaid orders placed until ``end``; ended ones only from ``start`` on."""
         ...
 
+    async def open_proposals(self) -> list[CustomersProposal]:
+        """Return copies of the open proposals of orders and payments, without a lock."""
+        ...
+
+    async def customer_name(self, customer_id: UUID) -> str:
+        """Read a customer's name without a lock."""
+        ...
+
+    async def customer_names(self, words: Collection[str]) -> list[str]:
+        """Return the customers' names that have one of these lower-case words."""
+        ...
+
+    async def paid_by_lines(
+        self, amounts: Collection[int], *, distance: int, start: datetime
+    ) -> list[PaidByLine]:
+        """Return the orders that lines of about these amounts have paid since ``start``."""
+        ...
+
     async def orders_paid_with(
         self, amounts: Collection[int], *, start: datetime
     ) -> set[tuple[int, OrderId]]:
@@ -124,6 +143,12 @@ class BankMatchStore(Protocol):
 
     async def unexplained_credits(self, near: NearRange, *, start: datetime) -> list[BankLine]:
         """Return all accounts' unexplained credits in a range, newest first and without a lock."""
+        ...
+
+    async def has_open_credits(self) -> bool: ...
+
+    async def open_credits(self) -> list[BankLine]:
+        """Return the lines that Home may ask about, without a lock."""
         ...
 
     async def read_orders(self, ids: Collection[OrderId]) -> list[Order]:

@@ -105,6 +105,9 @@ class BankLine(Aggregate):
     """When staff said that it is not the shop's money."""
     rejected_ids: frozenset[UUID] = frozenset()
     """The orders and entries that were its candidates when they said so."""
+    candidate_ids: frozenset[UUID] | None = None
+    """For Home, the orders and proposals that were likely at the last search, and any line that
+    may have paid one of them by mistake. ``None`` before the first search."""
     awaits_match: bool = False
     is_fresh: bool = False
     """True for a credit that was recent when it was first read."""
@@ -145,6 +148,12 @@ class BankLine(Aggregate):
     @property
     def is_open_to_matcher(self) -> bool:
         return not (self.is_explained or self.is_held or self.is_private)
+
+    @property
+    def is_open_credit(self) -> bool:
+        """True if Home may ask about it. A private line returns there for a new order."""
+        is_transfer = self.is_fresh and self.origin is None
+        return is_transfer and not (self.is_explained or self.is_held or self.awaits_match)
 
     def merge(self, other: "BankLine") -> None:
         """Take what another report of the same line adds. The text stays, and so stays erased."""
@@ -199,6 +208,9 @@ class BankLine(Aggregate):
             self._record(
                 BankLineUnmatched(tenant_id=self.tenant_id, occurred_at=at, line_id=self.id)
             )
+
+    def record_candidates(self, ids: Iterable[UUID]) -> None:
+        self.candidate_ids = frozenset(ids)
 
     def dismiss(self) -> None:
         """Leave the line unexplained, without asking staff about it again."""

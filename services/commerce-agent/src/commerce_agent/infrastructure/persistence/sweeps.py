@@ -13,6 +13,7 @@ from sqlalchemy import Executable, Row, text
 from commerce_agent.application.ports.imports.import_store import LIFETIME as IMPORT_LIFETIME
 from commerce_agent.application.services.reports.lost_sales import QUIET_TIME
 from commerce_agent.application.tasks import (
+    bank_candidates_task,
     broadcast_task,
     check_task,
     clock_task,
@@ -33,6 +34,7 @@ from commerce_agent.application.tasks import (
     turn_task,
 )
 from commerce_agent.infrastructure.persistence.bank_feeds.store import FEEDS_TO_POLL
+from commerce_agent.infrastructure.persistence.bank_lines.tables import IS_OPEN_CREDIT
 from commerce_agent.infrastructure.persistence.catalogue.sellable import in_stock_sql
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
@@ -126,6 +128,14 @@ _PAYMENTS = text(
     WHERE p.check_at < platform_now() - interval '30 seconds'
       AND {_has_no_task("p", "'payment.check'")}
     ORDER BY p.tenant_id, p.check_at LIMIT :most
+    """
+)
+_UNSEARCHED_CREDITS = text(
+    f"""
+    SELECT DISTINCT tenant_id FROM bank_lines
+    WHERE {IS_OPEN_CREDIT} AND candidate_ids IS NULL
+      AND {_has_no_task("bank_lines", "'bank_lines.match'", "'candidates'")}
+    ORDER BY tenant_id LIMIT :most
     """
 )
 _SHIPMENTS = text(
@@ -283,6 +293,7 @@ _LOST_WORK: Final[Sequence[tuple[Executable, _TaskOf]]] = (
     (_CALLBACKS, lambda row: webhook_delivery_task(row.job_id, row.id)),
     (_ORDER_TIMERS, expiry_task),
     (_PAYMENTS, lambda row: check_task(row.id)),
+    (_UNSEARCHED_CREDITS, lambda _: bank_candidates_task()),
     (_SHIPMENTS, lambda row: shipment_task(row.id)),
     (_TICKETS, clock_task),
     (_BROADCASTS, lambda row: broadcast_task(row.id)),
@@ -300,7 +311,7 @@ class SqlSweeper:
         """Recreate lost tasks and return how many were found.
 
         Covers inbox events, turns, sends, webhook deliveries, stock reservations, couriers'
-        money, payment checks, shipments, broadcasts, and ticket and conversation timers.
+        money, payment checks, bank lines, shipments, broadcasts, and ticket and chat timers.
         """
         return sum([await self._enqueue_found(*each) for each in _LOST_WORK])
 

@@ -4,8 +4,8 @@ import random
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
-from commerce_agent.application.services.bank_lines.candidates import find_candidates
-from commerce_agent.application.services.bank_links import explain_with_booked
+from commerce_agent.application.services.bank_links.candidates import find_candidates
+from commerce_agent.application.services.bank_links.entries import explain_with_booked
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.services.payments.corrections import correct_amounts

@@ -13,6 +13,7 @@ from commerce_agent.application.services.bank_lines.matcher import (
     match_line,
 )
 from commerce_agent.application.services.bank_lines.qris_settlements import book_settlements
+from commerce_agent.application.services.bank_links.open_credits import leave_to_staff
 from commerce_agent.application.tasks import bank_match_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import (
@@ -91,7 +92,7 @@ class AutomaticBookings:
             log.warning("bank_match_refused", line=str(line_id), code=error.code)
             async with self.uow(tenant_id) as uow:
                 line = await uow.bank_lines.get(line_id)
-                line.leave_unmatched(at=await uow.now())
+                await leave_to_staff(uow, [line])
                 await uow.commit()
             return None
         return paid

@@ -7,8 +7,8 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.services.bank_lines.acceptance import NoSuchCandidate
-from commerce_agent.application.services.bank_lines.candidates import find_candidates
-from commerce_agent.application.services.bank_links import explain_with_booked
+from commerce_agent.application.services.bank_links.candidates import find_candidates
+from commerce_agent.application.services.bank_links.entries import explain_with_booked
 from commerce_agent.application.services.courier_payouts.booking import (
     NewPayout,
     book_payout,

@@ -6,6 +6,8 @@ from contextlib import suppress
 from typing import NamedTuple
 from uuid import UUID
 
+from commerce_agent.application.services.bank_links.links import link_lines
+from commerce_agent.application.services.bank_links.open_credits import leave_to_staff
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import (
     ReceiptOptions,
@@ -17,12 +19,10 @@ from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineLink
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.events.bank_line_events import BankLineMatched
-from commerce_agent.domain.services.bank_lines.dating import BankCalendar
 from commerce_agent.domain.services.bank_lines.matching import (
     MATCHER,
     MAX_GAP,
     is_accounted_for,
-    pair_with_entries,
 )
 from commerce_agent.domain.services.bank_lines.paying import pays_by_itself, sole_claimant
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
@@ -52,7 +52,7 @@ async def match_line(
         return None
     is_free = line.is_open_to_matcher and not await _has_receipt(uow, line)
     if not (is_free and order and await may_pay(uow, line, order)):
-        line.leave_unmatched(at=await uow.now())
+        await leave_to_staff(uow, [line])
         return None
 
     options: ReceiptOptions = {"allow_partial": True}
@@ -167,7 +167,5 @@ async def _has_receipt(uow: UnitOfWork, line: BankLine) -> bool:
         line.account_id, line.whole_amount, start=line.paid_at - MAX_GAP, end=line.paid_at + MAX_GAP
     )
     receipts = await uow.bank_matches.lock_receipts(found)
-    calendar = BankCalendar.of(await uow.tenants.get(line.tenant_id))
-    for _, receipt in pair_with_entries([line], receipts, calendar, awaited=[line.whole_amount]):
-        line.explain(receipt.links, actor=MATCHER, at=await uow.now())
+    await link_lines(uow, [line], receipts)
     return is_accounted_for(line, receipts)

@@ -9,10 +9,10 @@ from uuid import UUID
 from commerce_agent.application.ports.cash_book import Balances
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter, BankLineQueries
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.services.bank_lines.candidates import find_candidates
 from commerce_agent.application.services.bank_lines.comparisons import BankComparisonService
 from commerce_agent.application.services.bank_lines.offers import find_offers
 from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_links.candidates import find_candidates
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.services.bank_lines.actions import LineAction, has_returned

@@ -1,6 +1,9 @@
 """Books the QRIS settlements that equal their receipts, in the caller's transaction."""
 
-from commerce_agent.application.services.bank_links import explain_with_booked, open_settlements
+from commerce_agent.application.services.bank_links.entries import (
+    explain_with_booked,
+    open_settlements,
+)
 from commerce_agent.application.services.money_accounts.entries import move_money
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.bank_line import BankLine, LineLink, LinkKind

@@ -6,6 +6,8 @@ from datetime import date, datetime, timedelta
 from typing import Final
 from uuid import UUID
 
+from commerce_agent.application.services.bank_links.links import link_lines
+from commerce_agent.application.services.bank_links.open_credits import leave_to_staff
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
@@ -17,11 +19,9 @@ from commerce_agent.domain.services.bank_lines.dating import (
     read_lines,
 )
 from commerce_agent.domain.services.bank_lines.matching import (
-    MATCHER,
     MAX_GAP,
     is_accounted_for,
     is_round,
-    pair_with_entries,
 )
 from commerce_agent.domain.services.bank_lines.origins import is_marked_by_bank
 from commerce_agent.domain.services.bank_lines.paying import is_not_older, may_be_transfer
@@ -47,7 +47,7 @@ class UnknownBankAccount(Invalid):
 class StoredReading:
     lines: list[BankLine]
     """The stored line for each of the reading's."""
-    added: int
+    added: list[BankLine]
     linked: int
 
 
@@ -85,7 +85,7 @@ async def store_reading(
         account.id, complete_until=complete_until, at=now
     )
     if not incoming:
-        return StoredReading(lines=[], added=0, linked=0)
+        return StoredReading(lines=[], added=[], linked=0)
 
     first_day, last_day = _days_to_search(incoming, now)
     stored = await uow.bank_lines.resembling(
@@ -111,14 +111,14 @@ async def store_reading(
         for line in unexplained
         if line.id not in bounds_before or bounds_before[line.id] != line.not_before
     ]
-    linked = await _link_or_mark(uow, account, unexplained, untried, calendar) if unexplained else 0
+    linked = await _link_or_mark(uow, account, unexplained, untried) if unexplained else 0
     for line in untried:
         if settlement_gross(line, settings):
             line.queue_for_matching()
-        if line.id not in bounds_before and not line.awaits_match:
-            line.leave_unmatched(at=now)
+    added = [line for line in incoming if line.id not in known]
+    await leave_to_staff(uow, [line for line in added if not line.awaits_match])
     await uow.flush()
-    return StoredReading(lines=lines, added=len(incoming) - len(known), linked=linked)
+    return StoredReading(lines=lines, added=added, linked=linked)
 
 
 async def _disregard_remarks(
@@ -163,7 +163,6 @@ async def _link_or_mark(
     account: MoneyAccount,
     lines: Sequence[BankLine],
     untried: Sequence[BankLine],
-    calendar: BankCalendar,
 ) -> int:
     """Link lines to recorded entries, mark others for the matcher, and count the links."""
     # Orders are read first: one that staff are paying now is then seen either way.
@@ -175,16 +174,10 @@ async def _link_or_mark(
     amounts = {line.whole_amount for line in lines}
     entries = await uow.bank_matches.lock_receipts([e for e in entries if e.amount in amounts])
 
-    now = await uow.now()
-    pairs = list(pair_with_entries(lines, entries, calendar, awaited=claimants))
-    for line, entry in pairs:
-        line.explain(entry.links, actor=MATCHER, at=now)
-
-    taken = {entry for _, entry in pairs}
-    left = [entry for entry in entries if entry not in taken]
+    left = await link_lines(uow, lines, entries)
     for line in filter(may_be_transfer, untried):
         orders = claimants.get(line.whole_amount, ())
         is_possible = any(line.is_fresh or is_not_older(line, o.confirmed_at) for o in orders)
         if is_possible and not is_accounted_for(line, left):
             line.queue_for_matching()
-    return len(pairs)
+    return len(entries) - len(left)

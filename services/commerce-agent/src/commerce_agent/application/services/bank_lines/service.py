@@ -14,10 +14,6 @@ from commerce_agent.application.services.bank_lines.acceptance import (
 )
 from commerce_agent.application.services.bank_lines.automatic import AutomaticBookings
 from commerce_agent.application.services.bank_lines.bookings import reverse_booked
-from commerce_agent.application.services.bank_lines.candidates import (
-    find_candidates,
-    find_lines_for,
-)
 from commerce_agent.application.services.bank_lines.matcher import (
     book_line,
     preview_matches,
@@ -25,6 +21,12 @@ from commerce_agent.application.services.bank_lines.matcher import (
 )
 from commerce_agent.application.services.bank_lines.readings import account_of, store_reading
 from commerce_agent.application.services.bank_lines.suggestions import Suggestions, find_suggestions
+from commerce_agent.application.services.bank_links.candidates import (
+    find_candidates,
+    find_lines_for,
+    without_other_names,
+)
+from commerce_agent.application.services.bank_links.open_credits import search_again
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions
 from commerce_agent.application.services.payments.corrections import (
@@ -95,10 +97,12 @@ class BankLineService:
             stored = {i: await store_reading(uow, readings[i], accounts[i]) for i in by_account}
             lines = [line for index in sorted(stored) for line in stored[index].lines]
             waiting = [line for line in dict.fromkeys(lines) if line.awaits_match]
+            added = [line for reading in stored.values() for line in reading.added]
             if dry_run:
                 matches = await preview_matches(uow, waiting)
             else:
-                if waiting:
+                # The task also finds an order that was placed during this transaction.
+                if waiting or any(line.is_open_credit for line in added):
                     await uow.tx.enqueue(bank_match_task())
                 await uow.commit()
 
@@ -112,19 +116,20 @@ class BankLineService:
             lines = [booked.get(line.id, line) for line in lines]
         return ReadingResult(
             lines=lines,
-            added=sum(reading.added for reading in stored.values()),
+            added=len(added),
             paid=len(paid),
             linked=sum(reading.linked for reading in stored.values()),
         )
 
     async def handle(self, claim: Claim) -> None:
-        """Match the lines that `add` stored and did not get to, and the QRIS settlements."""
+        """Match the lines that `add` did not get to, and search the open credits again."""
         await self._automatic.settle(claim.tenant_id)
         async with self.uow(claim.tenant_id) as uow:
             waiting = await uow.bank_lines.awaiting_match()
         for line_id, amount in waiting:
             await self._automatic.match_with_balance(claim.tenant_id, line_id, amount)
         async with self.uow(claim.tenant_id) as uow:
+            await search_again(uow)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
 
@@ -153,6 +158,12 @@ class BankLineService:
     ) -> list[BankLine]:
         async with self.uow(tenant_id) as uow:
             return await find_lines_for(uow, order_ids, if_certain=if_certain)
+
+    async def without_other_names(
+        self, tenant_id: TenantId, lines: Sequence[BankLine], customer_id: UUID
+    ) -> list[BankLine]:
+        async with self.uow(tenant_id) as uow:
+            return await without_other_names(uow, lines, customer_id)
 
     async def accept(
         self,

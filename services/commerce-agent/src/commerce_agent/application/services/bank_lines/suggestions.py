@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Final, Self
 from uuid import UUID
 
-from commerce_agent.application.services.bank_lines.candidates import find_candidates
+from commerce_agent.application.services.bank_links.candidates import find_candidates
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.order import Order

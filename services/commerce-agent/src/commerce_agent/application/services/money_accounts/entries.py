@@ -5,7 +5,11 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from uuid import UUID
 
-from commerce_agent.application.services.bank_links import link_entry, link_expense, release_entry
+from commerce_agent.application.services.bank_links.entries import (
+    link_entry,
+    link_expense,
+    release_entry,
+)
 from commerce_agent.application.services.money_accounts.expenses import check_amount
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.expense import Expense, ExpenseCategory, ExpenseSource

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import TypedDict
 
-from commerce_agent.application.services import bank_links
+from commerce_agent.application.services.bank_links import entries as bank_links
 from commerce_agent.application.services.payments.applications import (
     book_applied,
     close_outdated_links,
@@ -108,7 +108,7 @@ async def book_receipts(
         expect_version(len(receipts), expected)
     if not (options.get("as_unapplied") or "courier_account_id" in options):
         await require_held(uow, claims, Money(_with_fee(amount, options), amount.currency))
-    details, line = await _receipt_details(uow, orders[0], method, amount, actor, options)
+    details, line = await _receipt_details(uow, orders, method, amount, actor, options)
 
     if not options.get("as_unapplied"):
         await _update_credits(uow, claims, amount, options)
@@ -116,7 +116,7 @@ async def book_receipts(
     unapplied = amount.amount - sum(share.money for share in shares)
     first_orders = _first_order_by_customer(orders, unapplied=unapplied)
     if not any(order.proof_at for order in orders):
-        await dismiss_booked(uow, orders[0], amount, actor=actor)
+        await dismiss_booked(uow, orders[0], amount, paid_at=details.paid_at or at, actor=actor)
 
     payments = []
     for first in first_orders:
@@ -136,7 +136,7 @@ async def book_receipts(
 
 async def _receipt_details(
     uow: UnitOfWork,
-    order: Order,
+    orders: Sequence[Order],
     method: ManualMethod,
     amount: Money,
     actor: str,
@@ -152,7 +152,7 @@ async def _receipt_details(
         courier_account_id=options.get("courier_account_id"),
         is_simulated=options.get("is_simulated", False),
     ).checked(uow)
-    line = options.get("bank_line") or await _find_bank_line(uow, order, amount, details, options)
+    line = options.get("bank_line") or await _find_bank_line(uow, orders, amount, details, options)
     if line is not None:
         details = replace(details, paid_into=await bank_links.account_name_of(uow, line))
     return details, line
@@ -216,20 +216,25 @@ async def _book_for_customer(
 
 
 async def _find_bank_line(
-    uow: UnitOfWork, order: Order, amount: Money, details: ReceiptDetails, options: ReceiptOptions
+    uow: UnitOfWork,
+    orders: Sequence[Order],
+    amount: Money,
+    details: ReceiptDetails,
+    options: ReceiptOptions,
 ) -> BankLine | None:
     """Lock the bank's line of a receipt. Raises `AlreadyPaid` if that has paid the order itself."""
+    order = orders[0]
     if details.is_simulated:
         return None
     if order.is_test or details.courier_account_id or details.method is ManualMethod.CASH:
         return None
-    line = await bank_links.find_transfer(
+    line = await bank_links.lock_line_of_receipt(
         uow,
+        orders,
         amount.amount,
-        details.method,
-        details.paid_into or "",
-        details.paid_at,
-        placed_at=order.confirmed_at,
+        method=details.method,
+        account_name=details.paid_into or "",
+        paid_at=details.paid_at,
     )
     has_seen_receipts = options.get("expected_receipts") is not None
     if line or has_seen_receipts:

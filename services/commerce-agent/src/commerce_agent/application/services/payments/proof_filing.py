@@ -35,6 +35,7 @@ from commerce_agent.domain.entities.payments.proof import (
     ReceiptReading,
     UnmatchedProof,
 )
+from commerce_agent.domain.services.bank_lines.linking import is_same_transfer
 from commerce_agent.domain.services.customer_texts.proofs import checking_line
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.text.message_text import (
@@ -135,10 +136,17 @@ async def dismiss_product_photo(uow: UnitOfWork, message_id: MessageId) -> None:
         await dismiss_unmatched(uow, proof, actor="")
 
 
-async def dismiss_booked(uow: UnitOfWork, order: Order, amount: Money, *, actor: str) -> None:
+async def dismiss_booked(
+    uow: UnitOfWork, order: Order, amount: Money, *, paid_at: datetime, actor: str
+) -> None:
     """Close the unmatched proof of money that staff record by hand, so that it counts once."""
     for proof in await uow.unmatched_proofs.waiting(order.customer_id):
-        if proof.read_amount == amount.amount and proof.basket_id is None:
+        if proof.read_amount != amount.amount or proof.basket_id is not None:
+            continue
+        tenant = await uow.tenants.get(order.tenant_id)
+        if is_same_transfer(
+            amount.amount, recorded_at=paid_at, reported_at=proof.created_at, tenant=tenant
+        ):
             await dismiss_unmatched(uow, proof, actor=actor)
             return
 

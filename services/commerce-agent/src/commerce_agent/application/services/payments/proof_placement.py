@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 
-from commerce_agent.application.services.bank_links import confirmed_receipts
+from commerce_agent.application.services.bank_links.entries import confirmed_receipts
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.escalations import (
     escalate_sold_out_proof,
@@ -314,7 +314,8 @@ async def _find_booked_transfer(uow: UnitOfWork, file: ProofFile, order: Order) 
 
     An unread file may show the next payment, unless the order is paid.
     """
-    confirmed = await confirmed_receipts(uow, order) or await _acknowledged_receipts(uow, order)
+    from_lines = await confirmed_receipts(uow, order, paid_at=file.read_paid_at)
+    confirmed = from_lines or await _acknowledged_receipts(uow, order)
     if not confirmed:
         return None
     latest = confirmed[-1]

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.services.bank_links import release_entry
+from commerce_agent.application.services.bank_links.entries import release_entry
 from commerce_agent.application.services.payments.applications import (
     book_applied,
     lock_orders,

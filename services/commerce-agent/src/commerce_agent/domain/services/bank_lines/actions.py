@@ -15,6 +15,8 @@ from commerce_agent.domain.services.bank_lines.ranking import certain_candidate,
 class LineAction(StrEnum):
     ACCEPT = "accept"
     """Accept the first candidate."""
+    PROPOSAL = "proposal"
+    """Open the proposal that is the first candidate."""
     CHOOSE = "choose"
     """Choose among the candidates and the suggested move."""
     MOVE = "move"
@@ -34,9 +36,9 @@ def first_action(
     """Offer to book new money only if the line is unlikely to be anything else."""
     certain = certain_candidate(line, candidates)
     if certain and (move is None or not certain.orders or is_identified(line, certain)):
-        return LineAction.ACCEPT
-    if any(candidate.is_likely for candidate in candidates):
-        return LineAction.CHOOSE
+        return LineAction.CHOOSE if is_guess(line, certain) else LineAction.ACCEPT
+    if likely := [candidate for candidate in candidates if candidate.is_likely]:
+        return LineAction.PROPOSAL if _leads_to_proposal(likely) else LineAction.CHOOSE
 
     action = _without_candidates(line, move, couriers_hold_money=couriers_hold_money)
     may_be_recorded = any(candidate.entries and candidate.is_exact for candidate in candidates)
@@ -56,6 +58,13 @@ def has_returned(line: BankLine, candidates: Sequence[Candidate]) -> bool:
         candidate.is_likely and not candidate.subject_ids <= line.rejected_ids
         for candidate in candidates
     )
+
+
+def _leads_to_proposal(likely: Sequence[Candidate]) -> bool:
+    """Check that the first candidate is a proposal, and that no other customer's fits as well."""
+    first = likely[0]
+    equals = (each for each in likely if each.proposal and each.is_named == first.is_named)
+    return first.proposal is not None and all(each.payer_id == first.payer_id for each in equals)
 
 
 def _without_candidates(

@@ -1,9 +1,9 @@
-"""Candidates: the recorded entries and the open orders that a bank line may stand for."""
+"""Candidates: the entries, open orders and open proposals that a bank line may stand for."""
 
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import IntEnum
 from functools import cached_property
@@ -17,6 +17,7 @@ from commerce_agent.domain.entities.money_account import AccountKind
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.bank_lines.matching import MAX_GAP, RecordedEntry, is_round
+from commerce_agent.domain.services.bank_lines.proposals import OpenProposal
 from commerce_agent.domain.services.payments.amount_search import Fit, find_fits
 from commerce_agent.domain.services.payments.courier_payouts import is_likely_fee
 from commerce_agent.domain.services.payments.debts import reached_by
@@ -26,10 +27,11 @@ from commerce_agent.domain.services.payments.near_amounts import (
     max_distance,
     near_due_now,
     near_outstanding,
+    near_range,
     near_receipt,
     near_sum,
 )
-from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.ids import WALK_IN, OrderId
 from shared.kernel.money import Money
 
 SEARCHED_WITHIN: Final = timedelta(days=31)
@@ -64,26 +66,42 @@ class OpenOrder:
     needs_proof: bool
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaidByLine:
+    """An order, and an explained line whose money has paid it."""
+
+    order_id: OrderId
+    payer: str
+    line_id: UUID
+    amount: int
+    text: str
+
+
 Item: TypeAlias = RecordedEntry | OpenOrder
 
 
 @dataclass(frozen=True, kw_only=True)
 class Candidate:
-    """Entries and orders of one payer that together explain a line."""
+    """Entries and orders of one payer that together explain a line, or else her proposal."""
 
     amount: int
     """The line's."""
     entries: tuple[RecordedEntry, ...]
     recorded: NearRange
-    """The entries' sum, and what it can be corrected to."""
+    """The entries' sum and what it can be corrected to, or the proposal's amount that fits."""
     dues: Mapping[Order, NearRange]
     payer: str
+    proposal: OpenProposal | None = None
     is_named: bool = False
     """True if the line's text has the payer's name."""
+    names_other: bool = False
+    """True if the line's text has another customer's name instead, and no code speaks for it."""
     fits_other_line: bool = False
     """True if its entries could as well be corrected to another unexplained line."""
     is_repeat: bool = False
     """True if its order already has a receipt of the line's amount."""
+    paid_by: PaidByLine | None = None
+    """The line that paid a repeat's order, if that may have been somebody else's money."""
     confidence: Confidence = Confidence.WEAK
 
     @classmethod
@@ -91,8 +109,37 @@ class Candidate:
         """Build one from entries that cannot be corrected, whether or not they equal the line."""
         recorded = NearRange.only(sum(entry.amount for entry in entries))
         return cls(
-            amount=line.whole_amount, entries=tuple(entries), recorded=recorded, dues={}, payer=""
+            amount=line.whole_amount,
+            entries=tuple(entries),
+            recorded=recorded,
+            dues={},
+            payer=entries[0].payer,
         )
+
+    @property
+    def payer_id(self) -> UUID | None:
+        """The one customer or account that the money would come from, if there is one."""
+        if self.proposal:
+            return self.proposal.payer_id
+        if self.entries:
+            return self.entries[0].payer_id
+        customer_id = self.orders[0].customer_id
+        return None if customer_id == WALK_IN else customer_id
+
+    @property
+    def is_from_customer(self) -> bool:
+        return self.payer_id is not None and not any(entry.source for entry in self.entries)
+
+    @property
+    def is_recorded(self) -> bool:
+        """True if accepting it would book no new money."""
+        return bool(self.entries) and not self.dues
+
+    @property
+    def has_code(self) -> bool:
+        """True if the line has the exact amount, with a unique code in it."""
+        is_coded = any(order.has_unique_amount for order in self.orders)
+        return self.is_exact and (is_coded or any(entry.has_code for entry in self.entries))
 
     @property
     def orders(self) -> tuple[Order, ...]:
@@ -104,13 +151,18 @@ class Candidate:
 
     @property
     def ids(self) -> frozenset[UUID]:
-        return frozenset([*self.entry_ids, *(order.id for order in self.orders)])
+        return frozenset([*self.entry_ids, *self.open_ids])
+
+    @property
+    def open_ids(self) -> list[UUID]:
+        """The ids of its orders or its proposal. A proposed order keeps its id when recorded."""
+        return [self.proposal.id] if self.proposal else [order.id for order in self.orders]
 
     @property
     def subject_ids(self) -> frozenset[UUID]:
         """Like `ids`, with each receipt's orders in its place, so a payment changes none."""
         recorded = [key for entry in self.entries for key in entry.order_ids or entry.ids]
-        return frozenset([*recorded, *(order.id for order in self.orders)])
+        return frozenset([*recorded, *self.open_ids])
 
     @cached_property
     def expected(self) -> NearRange:
@@ -131,6 +183,8 @@ class Candidate:
     @cached_property
     def at(self) -> datetime:
         """When its newest part was paid or placed."""
+        if self.proposal:
+            return self.proposal.at
         placed = [order.confirmed_at for order in self.orders if order.confirmed_at]
         return max([*placed, *(entry.at for entry in self.entries)])
 
@@ -157,7 +211,7 @@ class Candidate:
     @property
     def can_be_accepted(self) -> bool:
         is_due = not self.is_repeat and all(order.is_payable for order in self.orders)
-        return is_due and self.amount in self.expected
+        return is_due and self.proposal is None and self.amount in self.expected
 
     @property
     def new_money(self) -> int:
@@ -291,6 +345,25 @@ def repeated_payment(line: BankLine, order: Order) -> Candidate:
         dues={order: NearRange.only(line.whole_amount)},
         payer="",
         is_repeat=True,
+    )
+
+
+def mistaken_payment(line: BankLine, order: Order, paid_by: PaidByLine) -> Candidate:
+    """Build the candidate of an order that another line has paid, although this one names her."""
+    return replace(repeated_payment(line, order), payer=paid_by.payer, paid_by=paid_by)
+
+
+def proposed(line: BankLine, proposal: OpenProposal) -> Candidate:
+    """Build the candidate of an open proposal, whether or not one of its amounts fits."""
+    ranges = (near_range(amount, 0, line.currency) for amount in sorted(proposal.amounts))
+    fitting = [near for near in ranges if line.whole_amount in near]
+    return Candidate(
+        amount=line.whole_amount,
+        entries=(),
+        recorded=fitting[-1] if fitting else NearRange.only(0),
+        dues={},
+        payer=proposal.payer,
+        proposal=proposal,
     )
 
 

@@ -1,13 +1,12 @@
-"""The rules by which a bank line stands for a recorded entry."""
+"""Recorded entries, and how their amounts and times compare with a bank line's."""
 
-from collections import defaultdict
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.domain.entities.bank_line import BankLine, LineLink, LineOrigin, LinkKind
+from commerce_agent.domain.entities.bank_line import BankLine, LineLink, LinkKind
 from commerce_agent.domain.entities.money_account import AccountKind
 from commerce_agent.domain.services.bank_lines.dating import POSTING_DELAY, BankCalendar
 from commerce_agent.domain.services.payments.near_amounts import max_distance
@@ -16,8 +15,9 @@ MATCHER: Final = "bank"
 """The actor of what is booked or linked without a person."""
 MAX_GAP: Final = POSTING_DELAY
 """The longest time between a line and the entry that it is linked to without a person."""
+A_DAY: Final = timedelta(hours=36)
+"""Reaches the next day's end from noon, which is the time of a line that has only a date."""
 _EARLY_RECORDING: Final = timedelta(hours=1)
-_GAPS: Final = sorted(range(-MAX_GAP.days, MAX_GAP.days + 1), key=lambda gap: (abs(gap), -gap))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,6 +43,8 @@ class RecordedEntry:
     """That customer's name."""
     source: AccountKind | None = None
     """The kind of account that paid it out, if a courier's or the QRIS account did."""
+    has_code: bool = False
+    """True if a receipt's orders have unique codes."""
 
     @property
     def is_from_courier(self) -> bool:
@@ -58,6 +60,10 @@ class RecordedEntry:
 
     def distance(self, line: BankLine) -> timedelta:
         return abs(self.at - line.paid_at)
+
+    def was_recorded_before(self, line: BankLine) -> bool:
+        """Check for proof that the line's money moved later, so that it may be other money."""
+        return line.not_before is not None and self.recorded_at < line.not_before - _EARLY_RECORDING
 
     def is_newer_than(self, line: BankLine, calendar: BankCalendar) -> bool:
         """Check whether a line came before both the receipt's order and its stated date."""
@@ -79,47 +85,6 @@ def is_older(line: BankLine, moment: datetime, calendar: BankCalendar) -> bool:
     return line.created_at < earliest or calendar.day_of(line.paid_at) < calendar.day_of(earliest)
 
 
-def pair_with_entries(
-    lines: Sequence[BankLine],
-    entries: Sequence[RecordedEntry],
-    calendar: BankCalendar,
-    *,
-    awaited: Container[int],
-) -> Iterator[tuple[BankLine, RecordedEntry]]:
-    """Pair lines with entries of the same amount, the nearest days first.
-
-    ``awaited`` has the amounts that an order may be paid with.
-    """
-    free: dict[tuple[int, date], list[RecordedEntry]] = defaultdict(list)
-    for entry in sorted(entries, key=lambda entry: entry.at):
-        free[entry.amount, calendar.day_of(entry.at)].append(entry)
-
-    amounts = {entry.amount for entry in entries}
-    waiting = {line.id: line for line in lines if line.whole_amount in amounts}
-    for gap in _GAPS:
-        for line in list(waiting.values()):
-            day = calendar.day_of(line.paid_at) + timedelta(days=gap)
-            candidates = free.get((line.whole_amount, day), [])
-            is_awaited = line.whole_amount in awaited
-            in_time = (e for e in candidates if not e.is_newer_than(line, calendar))
-            fitting = next((e for e in in_time if _fits(line, e, gap, is_awaited)), None)
-            if fitting is not None:
-                candidates.remove(fitting)
-                del waiting[line.id]
-                yield line, fitting
-
-
 def is_accounted_for(line: BankLine, entries: Sequence[RecordedEntry]) -> bool:
     """Check whether one of these entries may be the line's money, even if that is not certain."""
     return any(e.amount == line.whole_amount and e.distance(line) <= MAX_GAP for e in entries)
-
-
-def _fits(line: BankLine, entry: RecordedEntry, gap: int, is_awaited: bool) -> bool:
-    if entry.kind is LinkKind.RECEIPT and line.origin in (LineOrigin.QRIS, LineOrigin.OWN_TRANSFER):
-        return False
-    if abs(gap) > 1 and is_round(entry.amount, line.currency):
-        return False
-    if line.not_before is None or entry.recorded_at >= line.not_before - _EARLY_RECORDING:
-        return True
-    # It was recorded before the line. The bank may have posted it late, or it is other money.
-    return not is_awaited and (line.booked_at is None or gap >= -1)

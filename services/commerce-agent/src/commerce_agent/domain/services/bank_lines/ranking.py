@@ -1,7 +1,7 @@
 """Rank a bank line's candidates, and decide whether one of them is certain enough."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
@@ -21,12 +21,14 @@ from commerce_agent.domain.services.bank_lines.candidates import (
 )
 from commerce_agent.domain.services.bank_lines.dating import BankCalendar
 from commerce_agent.domain.services.bank_lines.matching import (
+    A_DAY,
     MAX_GAP,
     RecordedEntry,
     is_older,
     is_round,
 )
 from commerce_agent.domain.services.bank_lines.origins import is_marked_by_bank
+from commerce_agent.domain.services.bank_lines.proposals import OpenProposal
 from commerce_agent.domain.services.payments.near_amounts import max_distance
 from commerce_agent.domain.services.payments.unique_codes import MAY_STILL_BE_PAID
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -34,23 +36,31 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 _MAX_OF_A_KIND: Final = 10
 """Recorded and open, exact and near candidates are limited apart, so that none hides another."""
 _MAX_RATED: Final = 25
-_A_DAY: Final = timedelta(hours=36)
-"""Reaches the next day's end from noon, which is the time of a line that has only a date."""
 
 
 def rank(
-    line: BankLine, found: Sequence[Candidate], tenant: Tenant, *, arrived: OpenCredits
+    line: BankLine,
+    found: Sequence[Candidate],
+    tenant: Tenant,
+    *,
+    arrived: OpenCredits,
+    customers: Collection[frozenset[str]] = (),
 ) -> list[Candidate]:
-    """Rate a line's candidates, and return the likeliest first."""
+    """Rate a line's candidates, and return the likeliest first.
+
+    ``customers`` has the `payer_words` of those whom the line may name without a candidate.
+    """
     kinds = defaultdict(list)
     for candidate in found:
-        kinds[bool(candidate.entries), candidate.is_exact].append(candidate)
+        kinds[bool(candidate.entries), bool(candidate.dues), candidate.is_exact].append(candidate)
 
     words = sender_words(line, tenant)
+    named = [name for name in customers if name and name <= words]
     likeliest_first = partial(_sort_key, line)
     best = []
     for alike in kinds.values():
-        rated = [_rate(line, each, tenant, arrived) for each in _shortlist(line, alike, words)]
+        shortlist = _shortlist(line, alike, words, named)
+        rated = [_rate(line, each, tenant, arrived) for each in shortlist]
         best += sorted(rated, key=likeliest_first)[:_MAX_OF_A_KIND]
 
     distinct: dict[object, Candidate] = {}
@@ -69,6 +79,19 @@ def certain_candidate(line: BankLine, ranked: Sequence[Candidate]) -> Candidate 
     return best if is_clear and best.confidence is Confidence.STRONG else None
 
 
+def is_rival(line: BankLine, recorded: Candidate, other: Candidate) -> bool:
+    """Check whether another candidate leaves a doubt that only a person can remove.
+
+    Without a code or a name, another payer's always does. The same payer's does if her receipt
+    was recorded before the line, which may then be her next payment.
+    """
+    if _is_better_supported(line, recorded, other):
+        return False
+    if other.payer_id != recorded.payer_id:
+        return not other.entries or other.can_be_accepted
+    return any(entry.was_recorded_before(line) for entry in recorded.entries)
+
+
 def is_identified(line: BankLine, candidate: Candidate) -> bool:
     """Check for an exact amount that nobody sends by chance."""
     return candidate.is_exact and not is_round(line.whole_amount, line.currency)
@@ -82,39 +105,71 @@ def sender_words(line: BankLine, tenant: Tenant) -> set[str]:
     return set(name_words(text))
 
 
-def _shortlist(line: BankLine, found: Sequence[Candidate], words: set[str]) -> list[Candidate]:
+def names_other(
+    words: set[str], payer: frozenset[str], customers: Collection[frozenset[str]]
+) -> bool:
+    """Check whether a line's words name one of the customers rather than the payer."""
+    named = [name for name in customers if name and name <= words]
+    if payer and payer <= words:  # "SITI AMINAH" is rather Siti Aminah than Siti
+        return any(name > payer for name in named)
+    return bool(named)
+
+
+def _shortlist(
+    line: BankLine, found: Sequence[Candidate], words: set[str], named: Sequence[frozenset[str]]
+) -> list[Candidate]:
     """Return the candidates worth rating. A busy shop has thousands of one price."""
 
     def is_named(candidate: Candidate) -> bool:
         return bool(candidate.payer_words) and candidate.payer_words <= words
 
+    def is_doubted(candidate: Candidate) -> bool:
+        needs_name = candidate.is_from_customer and not candidate.has_code
+        return needs_name and names_other(words, candidate.payer_words, named)
+
     def remoteness(candidate: Candidate) -> tuple[bool, timedelta]:
         return not is_named(candidate), abs(candidate.at - line.paid_at)
 
     possible = (each for each in sorted(found, key=remoteness) if _is_possible(line, each))
-    return [replace(each, is_named=is_named(each)) for each in islice(possible, _MAX_RATED)]
+    return [
+        replace(each, is_named=is_named(each), names_other=is_doubted(each))
+        for each in islice(possible, _MAX_RATED)
+    ]
 
 
 def _is_possible(line: BankLine, candidate: Candidate) -> bool:
     if any(entry.distance(line) > SEARCHED_WITHIN for entry in candidate.entries):
         return False
+    if candidate.proposal:
+        return -PAID_BEFORE_ORDERING <= line.paid_at - candidate.at <= SEARCHED_WITHIN
     return all(_may_be_paid(line, candidate, order) for order in candidate.orders)
 
 
 def _prevails(line: BankLine, best: Candidate, other: Candidate) -> bool:
     """Check whether the best candidate rules out one that is ranked below it."""
-    if is_identified(line, best) != is_identified(line, other):
+    if _is_better_supported(line, best, other):
         return True
-    if best.is_named != other.is_named:
-        return best.is_named
+    if _support(line, best) != _support(line, other):
+        return False
+    if other.proposal:
+        return best.is_recorded and not is_rival(line, best, other)
     return _is_recorded_instead(line, best, other) or not other.can_be_accepted
+
+
+def _is_better_supported(line: BankLine, best: Candidate, other: Candidate) -> bool:
+    return _support(line, best) > _support(line, other)
+
+
+def _support(line: BankLine, candidate: Candidate) -> tuple[bool, ...]:
+    """Return what the line itself says for a candidate, the strongest sign first."""
+    return not candidate.names_other, is_identified(line, candidate), candidate.is_named
 
 
 def _is_recorded_instead(line: BankLine, best: Candidate, other: Candidate) -> bool:
     """Check that a line is recorded money, and that nothing shows a payment of the other orders."""
     is_recorded = bool(best.entries) and len(best.orders) < len(other.orders)
     # A receipt from days before the line may be the customer's previous payment.
-    is_current = all(line.paid_at - entry.at <= _A_DAY for entry in best.entries)
+    is_current = all(line.paid_at - entry.at <= A_DAY for entry in best.entries)
     has_proof = any(order.proof_at for order in other.orders if order.id not in best.ids)
     return is_recorded and is_current and not (has_proof or best.fits_other_line)
 
@@ -122,6 +177,7 @@ def _is_recorded_instead(line: BankLine, best: Candidate, other: Candidate) -> b
 def _sort_key(line: BankLine, candidate: Candidate) -> tuple[object, ...]:
     return (
         not candidate.is_likely,
+        candidate.names_other,
         not is_identified(line, candidate),
         not candidate.entries,
         not candidate.is_named,
@@ -146,7 +202,7 @@ def _may_be_paid(line: BankLine, candidate: Candidate, order: Order) -> bool:
     """Check an order's status. Only its own code points to one that is cancelled or long over."""
     if order.confirmed_at and order.confirmed_at > line.paid_at + PAID_BEFORE_ORDERING:
         return False
-    if order.status is OrderStatus.CONFIRMED and order.is_payable:
+    if candidate.paid_by or (order.status is OrderStatus.CONFIRMED and order.is_payable):
         return True
     late_by = line.paid_at - (order.expires_at or order.confirmed_at or line.paid_at)
     if order.is_payable and late_by < MAY_STILL_BE_PAID:
@@ -161,14 +217,19 @@ def _rate(line: BankLine, candidate: Candidate, tenant: Tenant, arrived: OpenCre
         _rate_origin(line, candidate, tenant),
         _rate_amount(line, candidate),
         _rate_debts(candidate),
+        _rate_proposal(candidate.proposal),
         *(_rate_entry(line, entry, calendar) for entry in candidate.entries),
         *(_rate_order(line, order, calendar) for order in candidate.orders),
     ]
     level = min(ratings) + candidate.is_named + is_identified(line, candidate)
     confidence = Confidence(min(level, Confidence.STRONG))
 
-    if not candidate.can_be_accepted:
+    if candidate.proposal:
+        confidence = min(confidence, Confidence.POSSIBLE)
+    elif not candidate.can_be_accepted:
         confidence = Confidence.POSSIBLE
+    if candidate.names_other:
+        confidence = min(confidence, Confidence.POSSIBLE)
     if _has_own_line(line, candidate, arrived):
         confidence = Confidence.WEAK
     return replace(
@@ -187,7 +248,7 @@ def _rate_origin(line: BankLine, candidate: Candidate, tenant: Tenant) -> Confid
     """Doubt that a marked line is a customer's; less so if the mark may be her own remark."""
     receipts = [entry for entry in candidate.entries if entry.kind is LinkKind.RECEIPT]
     is_payout = line.origin is LineOrigin.PAYOUT and any(each.is_from_courier for each in receipts)
-    if line.origin is None or is_payout or not (receipts or candidate.orders):
+    if line.origin is None or is_payout or not (receipts or candidate.open_ids):
         return Confidence.STRONG
     if is_marked_by_bank(line.text, tenant.payment_settings.bank_accounts):
         return Confidence.WEAK
@@ -210,9 +271,13 @@ def _rate_debts(candidate: Candidate) -> Confidence:
     return Confidence.POSSIBLE if may_be_chance else Confidence.STRONG
 
 
+def _rate_proposal(proposal: OpenProposal | None) -> Confidence:
+    return Confidence.WEAK if proposal and proposal.expects_cash else Confidence.STRONG
+
+
 def _rate_entry(line: BankLine, entry: RecordedEntry, calendar: BankCalendar) -> Confidence:
     is_payout = entry.is_from_courier and line.origin is LineOrigin.PAYOUT
-    is_close = entry.distance(line) <= _A_DAY
+    is_close = entry.distance(line) <= A_DAY
     if entry.is_newer_than(line, calendar):
         return Confidence.POSSIBLE if is_close else Confidence.WEAK
 
@@ -230,11 +295,11 @@ def _rate_order(line: BankLine, order: Order, calendar: BankCalendar) -> Confide
 
     placed_at = order.confirmed_at or line.paid_at
     if is_older(line, placed_at, calendar):
-        return Confidence.POSSIBLE if placed_at - line.paid_at <= _A_DAY else Confidence.WEAK
+        return Confidence.POSSIBLE if placed_at - line.paid_at <= A_DAY else Confidence.WEAK
     was_abandoned = (
         order.status is OrderStatus.EXPIRED
         and order.proof_at is None
-        and line.paid_at - (order.expires_at or placed_at) > _A_DAY
+        and line.paid_at - (order.expires_at or placed_at) > A_DAY
     )
     return Confidence.STRONG if expects_transfer and not was_abandoned else Confidence.POSSIBLE
 

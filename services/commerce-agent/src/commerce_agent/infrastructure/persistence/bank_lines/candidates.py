@@ -17,11 +17,11 @@ from sqlalchemy import (
     Subquery,
     Text,
     Uuid,
-    and_,
     bindparam,
     case,
     exists,
     func,
+    literal,
     or_,
     select,
     text,
@@ -32,12 +32,13 @@ from commerce_agent.domain.entities.money_account import AccountKind
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.bank_lines.candidates import (
-    PAID_BEFORE_ORDERING,
     OpenOrder,
+    PaidByLine,
 )
 from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
 from commerce_agent.domain.services.bank_lines.paying import Claimant
-from commerce_agent.domain.services.payments.near_amounts import NearRange, max_distance
+from commerce_agent.domain.services.bank_lines.proposals import CustomersProposal
+from commerce_agent.domain.services.payments.near_amounts import NearRange
 from commerce_agent.domain.services.payments.unique_codes import MAY_STILL_BE_PAID
 from commerce_agent.domain.value_objects.ids import WALK_IN, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -47,15 +48,22 @@ from commerce_agent.infrastructure.persistence.bank_lines.repository import (
     lines_of,
     with_links,
 )
-from commerce_agent.infrastructure.persistence.bank_lines.tables import bank_lines
+from commerce_agent.infrastructure.persistence.bank_lines.tables import (
+    IS_OPEN_CREDIT,
+    bank_line_links,
+    bank_lines,
+)
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.repository import read_orders
 from commerce_agent.infrastructure.persistence.orders.tables import IS_UNPAID, orders
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import IS_NOT_SIMULATED, payments
-from commerce_agent.infrastructure.persistence.tables import customers
+from commerce_agent.infrastructure.persistence.proposals.repository import to_proposal
+from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK, proposals
+from commerce_agent.infrastructure.persistence.tables import conversations, customers
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row
+from shared.persistence.tables import channels
 
 COUNTERPART_WITHIN: Final = timedelta(days=1)
 _IS_UNPAID: Final[ColumnElement[bool]] = Grouping(text(IS_UNPAID))
@@ -72,9 +80,11 @@ _RECEIPTS: Final = """
            ), ','), ',') AS uuid[]) AS order_ids,
            CASE WHEN count(DISTINCT o.payer_id) = 1 THEN (array_agg(o.payer_id))[1] END AS payer_id,
            CASE WHEN count(*) = 1 THEN coalesce(min(o.payer), '') ELSE '' END AS payer,
-           CASE WHEN bool_and(o.is_remitted) THEN text 'courier' END AS source
+           CASE WHEN bool_and(o.is_remitted) THEN text 'courier' END AS source,
+           bool_or(o.has_code) AS has_code
     FROM payments p, LATERAL (
         SELECT number, is_test, confirmed_at, is_remitted,
+               charges @> '[{{"kind": "unique_amount"}}]' AS has_code,
                -- A parcel has no courier's account before its delivery. Such parcels share an id.
                CASE WHEN is_remitted THEN coalesce(courier_account_id, tenant_id)
                     ELSE nullif(customer_id, '{walk_in}') END AS payer_id,
@@ -96,7 +106,7 @@ _RECEIPTS: Final = """
 """
 """One transfer for several customers has a receipt for each, which are booked together."""
 _KEY: Final = "(SELECT key FROM money_accounts WHERE tenant_id = :tenant AND id = :account)"
-_NO_PAYER: Final = "NULL, NULL, NULL, '', NULL"
+_NO_PAYER: Final = "NULL, NULL, NULL, '', NULL, false"
 _IN_SPAN: Final = "at BETWEEN :start AND :end"
 
 _RECEIPTS_OF_AMOUNT: Final = text(
@@ -139,7 +149,7 @@ _ENTRIES: Final = text(
                           WHERE tenant_id = :tenant AND source_id = e.source_id AND amount < 0)
         UNION ALL
         SELECT ARRAY[e.id], 'account_entry', e.amount, e.paid_at, e.created_at, e.note, true,
-               NULL, NULL, other.id, '', other.kind
+               NULL, NULL, other.id, '', other.kind, false
         FROM account_entries e
         LEFT JOIN money_accounts other ON other.tenant_id = :tenant
             AND other.id = e.other_account_id AND other.kind IN ('courier', 'qris') AND e.amount > 0
@@ -173,50 +183,9 @@ def select_unlinked_entries(
         payer_id=Uuid,
         payer=Text,
         source=Text,
+        has_code=Boolean,
     )
     return entries.subquery()
-
-
-def is_suggested_order() -> ColumnElement[bool]:
-    """Match the orders that make a row of `bank_lines` work on Home.
-
-    Home cannot afford the search for candidates, so this only looks for a close amount.
-    """
-    line = bank_lines.c
-    distance = case((line.currency == "IDR", max_distance("IDR")), else_=max_distance(""))
-    dues = (orders.c.due_now, orders.c.outstanding)
-    amount = line.whole_amount
-    is_near = or_(*(due.between(amount - distance, amount + distance) for due in dues))
-    return and_(
-        orders.c.tenant_id == line.tenant_id,
-        _IS_UNPAID,
-        is_near,
-        or_(_NEEDS_PROOF, *(due == line.whole_amount for due in dues)),
-        or_(~orders.c.awaits_cash, orders.c.is_on_credit),
-        ~orders.c.is_test,
-        ~orders.c.awaits_remittance,
-        orders.c.called_off.is_(None),
-        orders.c.confirmed_at <= line.paid_at + PAID_BEFORE_ORDERING,
-        or_(
-            orders.c.status == OrderStatus.CONFIRMED,
-            and_(
-                orders.c.status == OrderStatus.EXPIRED,
-                func.coalesce(orders.c.expires_at, line.paid_at) > line.paid_at - MAY_STILL_BE_PAID,
-            ),
-        ),
-    )
-
-
-def is_customers_sum(tenant_id: ColumnElement[Any]) -> ColumnElement[bool]:
-    """Match a row of `bank_lines` that equals all that a customer has to transfer now."""
-    sums = (
-        select(func.sum(orders.c.due_now).cast(BigInteger))
-        .where(orders.c.tenant_id == tenant_id, orders.c.status == OrderStatus.CONFIRMED)
-        .where(_NEEDS_PROOF, ~orders.c.is_test, orders.c.proof_at.is_(None))
-        .group_by(orders.c.customer_id)
-        .having(func.count() > 1)
-    )
-    return bank_lines.c.whole_amount.in_(sums.correlate_except(orders))
 
 
 class SqlBankMatchStore(TenantStore):
@@ -284,9 +253,6 @@ class SqlBankMatchStore(TenantStore):
         return bool(await self._connection.scalar(select(counterpart)))
 
     async def open_orders(self, *, start: datetime, end: datetime) -> list[OpenOrder]:
-        name = select(customers.c.name).where(
-            customers.c.tenant_id == self._tenant_id, customers.c.id == orders.c.customer_id
-        )
         change = orders.alias("change").c
         is_replaced = exists().where(
             change.tenant_id == self._tenant_id,
@@ -300,7 +266,7 @@ class SqlBankMatchStore(TenantStore):
             *orders.c["id", "due_now", "outstanding", "collect_later"],
             _NEEDS_PROOF.is_(True).label("needs_proof"),
             func.nullif(payer_id, WALK_IN).label("payer_id"),
-            func.coalesce(name.scalar_subquery(), "").label("payer"),
+            self._name_of(orders.c.customer_id),
             orders.c.confirmed_at.label("placed_at"),
         ).where(
             orders.c.tenant_id == self._tenant_id,
@@ -317,6 +283,64 @@ class SqlBankMatchStore(TenantStore):
         query = unpaid.where(orders.c.status == OrderStatus.CONFIRMED).union_all(ended)
         rows = await self._connection.execute(query)
         return [from_row(OpenOrder, row) for row in rows.mappings()]
+
+    async def open_proposals(self) -> list[CustomersProposal]:
+        chat = conversations.c
+        real_channels = select(channels.c.id).filter_by(tenant_id=self._tenant_id, is_test=False)
+        query = select(proposals, chat.customer_id, self._name_of(chat.customer_id)).where(
+            proposals.c.tenant_id == self._tenant_id,
+            text(IS_WORK),
+            chat.tenant_id == self._tenant_id,
+            chat.id == proposals.c.conversation_id,
+            chat.channel_id.in_(real_channels),
+        )
+        rows = await self._connection.execute(query.order_by(proposals.c.created_at))
+        return [
+            CustomersProposal(to_proposal(row), row["customer_id"], row["payer"])
+            for row in rows.mappings()
+        ]
+
+    async def customer_name(self, customer_id: UUID) -> str:
+        return await self._connection.scalar(select(self._name_of(customer_id))) or ""
+
+    async def customer_names(self, words: Collection[str]) -> list[str]:
+        name = customers.c.name
+        own_words = func.regexp_split_to_array(func.lower(name), "[^[:alpha:]]+")
+        query = select(name).where(
+            customers.c.tenant_id == self._tenant_id,
+            customers.c.id != WALK_IN,
+            own_words.bool_op("&&")(literal(list(words), ARRAY(Text))),
+        )
+        return list(await self._connection.scalars(query.distinct()))
+
+    async def paid_by_lines(
+        self, amounts: Collection[int], *, distance: int, start: datetime
+    ) -> list[PaidByLine]:
+        if not amounts:
+            return []
+        line = bank_lines.c
+        link = bank_line_links.c
+        wanted = func.unnest(literal(list(amounts), ARRAY(BigInteger))).column_valued("wanted")
+        customer_id = select(orders.c.customer_id).where(
+            orders.c.tenant_id == self._tenant_id, orders.c.id == payments.c.order_id
+        )
+        query = select(
+            payments.c.order_id,
+            self._name_of(customer_id.correlate(payments).scalar_subquery()),
+            line.id.label("line_id"),
+            line.whole_amount.label("amount"),
+            line.text,
+        ).where(
+            line.tenant_id == self._tenant_id,
+            line.paid_at >= start,
+            line.origin.is_(None),
+            exists().where(func.abs(line.whole_amount - wanted) <= distance).correlate(bank_lines),
+            link.line_id == line.id,
+            payments.c.tenant_id == self._tenant_id,
+            payments.c.id == link.entry_id,
+        )
+        rows = await self._connection.execute(query)
+        return [from_row(PaidByLine, row) for row in rows.mappings()]
 
     async def orders_paid_with(
         self, amounts: Collection[int], *, start: datetime
@@ -353,6 +377,14 @@ class SqlBankMatchStore(TenantStore):
         rows = await self._connection.execute(query.order_by(line.paid_at.desc()))
         return await with_links(self._connection, self._tenant_id, rows.mappings().all())
 
+    async def has_open_credits(self) -> bool:
+        query = lines_of(self._tenant_id).where(text(IS_OPEN_CREDIT))
+        return bool(await self._connection.scalar(select(query.exists())))
+
+    async def open_credits(self) -> list[BankLine]:
+        rows = await self._connection.execute(lines_of(self._tenant_id).where(text(IS_OPEN_CREDIT)))
+        return await with_links(self._connection, self._tenant_id, rows.mappings().all())
+
     async def read_orders(self, ids: Collection[OrderId]) -> list[Order]:
         if not ids:
             return []
@@ -369,6 +401,12 @@ class SqlBankMatchStore(TenantStore):
         )
         rows = await self._connection.execute(query)
         return [*map(to_payment, rows.mappings())]
+
+    def _name_of(self, customer_id: ColumnElement[Any] | UUID) -> ColumnElement[str]:
+        name = select(customers.c.name).where(
+            customers.c.tenant_id == self._tenant_id, customers.c.id == customer_id
+        )
+        return func.coalesce(name.correlate_except(customers).scalar_subquery(), "").label("payer")
 
     async def _entries(self, query: Any, **values: object) -> list[RecordedEntry]:
         rows = await self._connection.execute(query, {"tenant": self._tenant_id} | values)

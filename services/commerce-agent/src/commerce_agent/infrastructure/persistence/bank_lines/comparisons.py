@@ -15,6 +15,7 @@ from sqlalchemy import (
     Select,
     Subquery,
     and_,
+    false,
     func,
     literal,
     null,
@@ -143,7 +144,7 @@ class _Statement:
         typed = self.select_lines(
             *(array([link.c.entry_id]), link.c.kind, _LINE.whole_amount),
             *(_LINE.paid_at, _LINE.created_at, _LINE.text, true()),
-            *(null(), null(), null(), literal(""), null()),  # no order and no payer
+            *(null(), null(), null(), literal(""), null(), false()),  # no order, payer or code
         )
         return union_all(
             select(recorded),

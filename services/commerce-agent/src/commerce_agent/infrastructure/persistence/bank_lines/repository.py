@@ -180,6 +180,7 @@ async def with_links(
             origin=row["origin"] and LineOrigin(row["origin"]),
             sources=tuple(map(LineSource, row["sources"])),
             rejected_ids=frozenset(row["rejected_ids"]),
+            candidate_ids=None if row["candidate_ids"] is None else frozenset(row["candidate_ids"]),
             links=tuple(links.get(row["id"], ())),
         )
         for row in rows
@@ -204,6 +205,7 @@ def _to_row(line: BankLine) -> Row:
         is_explained=line.is_explained,
         origin=line.origin and line.origin.value,
         rejected_ids=sorted(line.rejected_ids),
+        candidate_ids=None if line.candidate_ids is None else sorted(line.candidate_ids),
         sources=[source.value for source in line.sources],
     )
 

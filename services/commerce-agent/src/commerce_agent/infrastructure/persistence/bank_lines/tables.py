@@ -26,6 +26,9 @@ from shared.persistence.metadata import (
 )
 
 IS_FRESH_CREDIT = "is_fresh and not is_explained"
+IS_OPEN_CREDIT = f"""{IS_FRESH_CREDIT} and origin is null and not is_held and not awaits_match
+    and bank_lines.created_at > platform_now() - interval '30 days'"""
+"""`BankLine.is_open_credit`, for as long as Home asks about a line."""
 
 
 def _source_id_index(column: str) -> Index:
@@ -64,6 +67,7 @@ bank_lines = Table(
     Column("is_held", Boolean, nullable=False),
     timestamp_column("private_at"),
     Column("rejected_ids", ARRAY(Uuid), nullable=False, server_default="{}"),
+    Column("candidate_ids", ARRAY(Uuid)),
     Column("awaits_match", Boolean, nullable=False),
     Column("is_fresh", Boolean, nullable=False),
     Column("version", Integer, nullable=False, server_default="1"),

@@ -26,7 +26,6 @@ from commerce_agent.application.services.money_accounts.service import MoneyAcco
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
-from commerce_agent.domain.services.bank_lines.actions import is_guess
 from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
 from commerce_agent.domain.value_objects.bank_readings import (
     BadBankLine,
@@ -172,7 +171,6 @@ async def _describe(
         "candidates": offers.candidates,
         "moves": offers.moves,
         "actions": {line.id: offers.first_action(line) for line in page.data},
-        "is_guess": is_guess,
         "paid_orders": await comparisons.queries.paid_orders(view.tenant_id, explained),
         "couriers_hold_money": offers.couriers_hold_money,
     }

@@ -20,6 +20,7 @@ from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.money_account import AccountKind
 from commerce_agent.domain.entities.payments.courier_payout import FeeUnclear
 from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.bank_lines.actions import is_guess
 from commerce_agent.domain.services.bank_lines.candidates import Candidate
 from commerce_agent.domain.services.bank_lines.moves import qris_fee
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
@@ -115,10 +116,12 @@ async def candidates_dialog(
     line.require_unexplained()
     balances = await accounts.balances(view.tenant_id)
     moves = await comparisons.suggest_moves(view.tenant_id, [line], balances)
+    candidates = await _candidates(lines, line)
     return view.fragment(
         "console/money/bank/candidates.html",
         line=line,
-        candidates=await _candidates(lines, line),
+        candidates=candidates,
+        is_guess=bool(candidates) and is_guess(line, candidates[0]),
         move=moves[line.id],
     )
 

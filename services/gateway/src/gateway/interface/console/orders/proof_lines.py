@@ -73,7 +73,8 @@ async def _of_amount(view: View, order: Order, amount: Money) -> list[BankLine]:
     first_day = order.confirmed_at.date() - timedelta(days=1)
     which = BankLineFilter(amount=amount.amount, is_explained=False, first_day=first_day)
     page = await view.bank_line_queries.list(view.tenant_id, which, limit=_MAX_LINES)
-    return [line for line in page.data if line.origin is None]
+    transfers = [line for line in page.data if line.origin is None]
+    return await view.bank_lines.without_other_names(view.tenant_id, transfers, order.customer_id)
 
 
 async def _newest(view: View, order: Order) -> BankLine | None:

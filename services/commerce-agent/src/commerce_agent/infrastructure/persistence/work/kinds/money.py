@@ -1,19 +1,29 @@
 """The kinds of open work about money."""
 
-from datetime import timedelta
 from typing import Final
 
-from sqlalchemy import Text, all_, case, cast, exists, false, func, null, or_, select, union_all
+from sqlalchemy import (
+    Text,
+    all_,
+    and_,
+    any_,
+    case,
+    cast,
+    exists,
+    false,
+    func,
+    null,
+    or_,
+    select,
+    union_all,
+)
 from sqlalchemy.dialects.postgresql import distinct_on
 
 from commerce_agent.domain.value_objects.alert import AlertKind
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from commerce_agent.infrastructure.persistence.bank_lines.candidates import (
-    is_customers_sum,
-    is_suggested_order,
-)
-from commerce_agent.infrastructure.persistence.bank_lines.tables import IS_FRESH_CREDIT, bank_lines
+from commerce_agent.infrastructure.persistence.bank_lines.tables import IS_OPEN_CREDIT, bank_lines
 from commerce_agent.infrastructure.persistence.courier_payouts.parcels import (
     IS_HELD,
     IS_PAYOUT_LATE,
@@ -85,32 +95,32 @@ PROOFS: Final = WorkKind(
 _IS_PROOF_OF_LINE: Final = orders.c.proof_at.is_not(None) & (
     orders.c.due_now == bank_lines.c.whole_amount
 )
-_HAS_NEW_ORDER: Final = (
+_IS_OPEN_CANDIDATE: Final = and_(
+    orders.c.tenant_id == bank_lines.c.tenant_id,
+    orders.c.id == any_(bank_lines.c.candidate_ids),
+    orders.c.id != all_(bank_lines.c.rejected_ids),
+    orders.c.outstanding > 0,
+    orders.c.status.in_([OrderStatus.CONFIRMED, OrderStatus.EXPIRED]),
+    orders.c.called_off.is_(None),
+)
+"""Matches the orders that the last search found for a line, and that are still unpaid."""
+_OTHER_LINE: Final = bank_lines.alias("other_line").c
+_SHOWS_MISTAKE: Final = bank_lines.c.private_at.is_(None) & (
     exists()
     .where(
-        is_suggested_order(),
-        orders.c.due_now == bank_lines.c.whole_amount,
-        orders.c.confirmed_at.between(
-            bank_lines.c.private_at, bank_lines.c.paid_at + timedelta(days=1)
-        ),
-        orders.c.id != all_(bank_lines.c.rejected_ids),
+        _OTHER_LINE.tenant_id == bank_lines.c.tenant_id,
+        _OTHER_LINE.id == any_(bank_lines.c.candidate_ids),
     )
     .correlate(bank_lines)
 )
-"""Only the clearest reason for a private line's return is worth an alert."""
 
 TRANSFERS: Final = WorkKind(
     name="transfers",
     items=items_of(
         bank_lines,
-        sql(IS_FRESH_CREDIT),
-        bank_lines.c.created_at > func.platform_now() - timedelta(days=30),
-        bank_lines.c.origin.is_(None),
-        ~bank_lines.c.is_held,
-        ~bank_lines.c.awaits_match,
-        bank_lines.c.private_at.is_(None) | _HAS_NEW_ORDER,
-        exists().where(is_suggested_order()).correlate(bank_lines) | is_customers_sum(TENANT),
-        ~exists().where(is_suggested_order(), _IS_PROOF_OF_LINE).correlate(bank_lines),
+        sql(IS_OPEN_CREDIT),
+        exists().where(_IS_OPEN_CANDIDATE).correlate(bank_lines) | _SHOWS_MISTAKE,
+        ~exists().where(_IS_OPEN_CANDIDATE, _IS_PROOF_OF_LINE).correlate(bank_lines),
         opened_at=bank_lines.c.created_at,
         is_test=false(),
         alerts=Alerts.OPENED_AND_OVERDUE,
@@ -139,7 +149,7 @@ _IS_PAYMENT_OTHER_WORK: Final = or_(
         IS_OPEN,
         proposals.c.content["order_id"].astext == cast(orders.c.id, Text),
     ),
-    TRANSFERS.items.where(is_suggested_order()).correlate(orders).exists(),
+    TRANSFERS.items.where(_IS_OPEN_CANDIDATE).correlate(orders).exists(),
     IS_OWED & is_overdue(TENANT),
 )
 PAYMENT_QUESTIONS: Final = WorkKind(

@@ -5,97 +5,65 @@ Each function runs in the caller's transaction.
 
 from collections import Counter
 from collections.abc import Sequence
-from datetime import datetime, timedelta
-from typing import Final
+from dataclasses import replace
+from datetime import datetime
 from uuid import UUID
 
+from commerce_agent.application.services.bank_links.links import lock_certain_line
 from commerce_agent.application.tasks import qris_settlement_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.bank_line import BankLine, LineLink, LinkKind
 from commerce_agent.domain.entities.expense import Expense
-from commerce_agent.domain.entities.money_account import AccountEntry, MoneyAccount
+from commerce_agent.domain.entities.money_account import AccountEntry, AccountKind, MoneyAccount
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.bank_lines.dating import BankCalendar
-from commerce_agent.domain.services.bank_lines.matching import (
-    MATCHER,
-    MAX_GAP,
-    RecordedEntry,
-    is_round,
-    pair_with_entries,
-)
+from commerce_agent.domain.services.bank_lines.linking import is_same_transfer
+from commerce_agent.domain.services.bank_lines.matching import MATCHER, RecordedEntry, is_round
 from commerce_agent.domain.services.bank_lines.qris_settlements import BOOKED_WITHIN
-from commerce_agent.domain.value_objects.ids import MoneyAccountId
+from commerce_agent.domain.value_objects.ids import WALK_IN, MoneyAccountId
 from commerce_agent.domain.value_objects.payments import ManualMethod
-
-_REPEATED_WITHIN: Final = timedelta(days=7)
-_PART_REPEATED_WITHIN: Final = timedelta(hours=3)
+from shared.kernel.ids import new_id
 
 
-async def find_line(
+async def lock_line_of_receipt(
     uow: UnitOfWork,
-    kind: LinkKind,
+    orders: Sequence[Order],
     amount: int,
     *,
-    account_id: UUID | None,
-    paid_at: datetime | None,
-    placed_at: datetime | None = None,
-) -> BankLine | None:
-    """Lock and return the unexplained line of money that is being recorded now.
-
-    ``placed_at`` is the time of a receipt's order.
-    """
-    now = await uow.now()
-    entry = RecordedEntry(
-        ids=(), kind=kind, amount=amount, at=paid_at or now, recorded_at=now, placed_at=placed_at
-    )
-    day = entry.at.date()
-    margin = MAX_GAP + timedelta(days=1)
-    lines = await uow.bank_lines.unexplained(
-        amount, account_id=account_id, first_day=day - margin, last_day=day + margin
-    )
-    if not lines:
-        return None
-    calendar = BankCalendar.of(await uow.tenants.get(uow.tx.tenant_id))
-    return next((line for line, _ in pair_with_entries(lines, [entry], calendar, awaited=())), None)
-
-
-async def find_transfer(
-    uow: UnitOfWork,
-    amount: int,
     method: str,
     account_name: str,
     paid_at: datetime | None,
-    kind: LinkKind = LinkKind.RECEIPT,
-    *,
-    placed_at: datetime | None = None,
+    receipt_id: UUID | None = None,
 ) -> BankLine | None:
-    """Do as `find_line`, by an account's name. A transfer that names none may be in any."""
-    if not account_name and method != ManualMethod.BANK_TRANSFER:
-        return None
-    account = await _bank_named(uow, account_name)
-    if account_name and account is None:
-        return None
-    account_id = account.id if account else None
-    return await find_line(
-        uow, kind, amount, account_id=account_id, paid_at=paid_at, placed_at=placed_at
+    """Lock and return the certain line of money that is being recorded for these orders."""
+    entry = await _new_entry(uow, receipt_id or new_id(), LinkKind.RECEIPT, amount, paid_at)
+    entry = replace(
+        entry,
+        placed_at=min((order.confirmed_at for order in orders if order.confirmed_at), default=None),
+        order_ids=tuple(order.id for order in orders),
+        has_code=any(order.has_unique_amount for order in orders),
     )
+    customer_id, *others = {order.customer_id for order in orders}
+    if all(order.is_sent_cod for order in orders):
+        courier_id = orders[0].courier_account_id or uow.tx.tenant_id
+        entry = replace(entry, payer_id=courier_id, source=AccountKind.COURIER)
+    elif not others and customer_id != WALK_IN:
+        name = await uow.bank_matches.customer_name(customer_id)
+        entry = replace(entry, payer_id=customer_id, payer=name)
+    return await _lock_line(uow, entry, method, account_name)
 
 
 async def link_entry(uow: UnitOfWork, entry: AccountEntry) -> None:
     """Link a new side of a move, or a new income, to its line."""
-    kind = LinkKind.ACCOUNT_ENTRY
-    line = await find_line(
-        uow, kind, entry.amount, account_id=entry.account_id, paid_at=entry.paid_at
-    )
-    await _link(uow, line, kind, [entry.id])
+    new = await _new_entry(uow, entry.id, LinkKind.ACCOUNT_ENTRY, entry.amount, entry.paid_at)
+    line = await lock_certain_line(uow, new, account_id=entry.account_id)
+    await _link(uow, line, new.kind, new.ids)
 
 
 async def link_expense(uow: UnitOfWork, expense: Expense) -> None:
-    kind = LinkKind.EXPENSE
-    spent = -expense.amount
-    line = await find_transfer(uow, spent, expense.method, expense.account, expense.paid_at, kind)
-    await _link(uow, line, kind, [expense.id])
+    new = await _new_entry(uow, expense.id, LinkKind.EXPENSE, -expense.amount, expense.paid_at)
+    line = await _lock_line(uow, new, expense.method, expense.account)
+    await _link(uow, line, new.kind, new.ids)
 
 
 async def link_refund(uow: UnitOfWork, receipts: Sequence[Payment], refund_id: UUID) -> None:
@@ -110,8 +78,9 @@ async def link_refund(uow: UnitOfWork, receipts: Sequence[Payment], refund_id: U
             sent[part.method or receipt.method, account] += part.amount
 
     for (method, account), amount in sent.items():
-        if line := await find_transfer(uow, -amount, method, account, None, LinkKind.REFUND):
-            await _link(uow, line, LinkKind.REFUND, [refund_id])
+        new = await _new_entry(uow, refund_id, LinkKind.REFUND, -amount, None)
+        if line := await _lock_line(uow, new, method, account):
+            await _link(uow, line, new.kind, new.ids)
             return
 
 
@@ -135,20 +104,30 @@ async def account_name_of(uow: UnitOfWork, line: BankLine) -> str:
     return (await uow.money_accounts.get(MoneyAccountId(line.account_id))).name
 
 
-async def confirmed_receipts(uow: UnitOfWork, order: Order) -> list[Payment]:
-    """Return the receipts lately booked from lines, which a proof or staff may report again.
+async def confirmed_receipts(
+    uow: UnitOfWork, order: Order, *, paid_at: datetime | None = None
+) -> list[Payment]:
+    """Return the receipts booked from lines, which a report of their amount would only repeat.
 
-    A round part payment counts only briefly, because the next one may equal it.
+    ``paid_at`` is when a proof or staff say that the money moved; by default now.
     """
     if not order.paid:
         return []
-    now = await uow.now()
+    tenant = await uow.tenants.get(order.tenant_id)
+    reported_at = paid_at or await uow.now()
     confirmed = []
     for receipt in await uow.payments.receipts_of(order.id):
-        is_part = receipt.recorded_by != MATCHER and not order.status.is_paid
-        may_recur = is_part and is_round(receipt.balance.captured, order.currency)
-        within = _PART_REPEATED_WITHIN if may_recur else _REPEATED_WITHIN
-        if receipt.created_at > now - within and await _is_booked_from_line(uow, receipt):
+        amount = receipt.balance.captured
+        has_code = receipt.recorded_by == MATCHER
+        may_recur = order.is_payable and not has_code and is_round(amount, order.currency)
+        is_repeated = amount > 0 and is_same_transfer(
+            amount,
+            recorded_at=receipt.created_at,
+            reported_at=reported_at,
+            tenant=tenant,
+            debts=[order] if may_recur else [],
+        )
+        if is_repeated and await _is_booked_from_line(uow, receipt):
             confirmed.append(receipt)
     return confirmed
 
@@ -181,10 +160,14 @@ async def follow_correction(
             line.follow_correction(wrong.id, right.id)
             return
         line.release()
-    amount = right.balance.captured
-    order = await uow.orders.get(right.order_id)
-    other = await find_transfer(
-        uow, amount, right.method, right.paid_into, right.paid_at, placed_at=order.confirmed_at
+    other = await lock_line_of_receipt(
+        uow,
+        await uow.bank_matches.read_orders({right.order_id, *right.order_ids}),
+        right.balance.captured,
+        method=right.method,
+        account_name=right.paid_into,
+        paid_at=right.paid_at,
+        receipt_id=right.id,
     )
     if other is not None:
         await link_receipts(uow, other, [right])
@@ -208,6 +191,27 @@ async def open_settlements(uow: UnitOfWork) -> list[UUID]:
     if not tenant.payment_settings.wider_matching:
         return []
     return await uow.qris_settlements.unexplained(since=await uow.now() - BOOKED_WITHIN)
+
+
+async def _new_entry(
+    uow: UnitOfWork, entry_id: UUID, kind: LinkKind, amount: int, paid_at: datetime | None
+) -> RecordedEntry:
+    now = await uow.now()
+    return RecordedEntry(
+        ids=(entry_id,), kind=kind, amount=amount, at=paid_at or now, recorded_at=now
+    )
+
+
+async def _lock_line(
+    uow: UnitOfWork, entry: RecordedEntry, method: str, account_name: str
+) -> BankLine | None:
+    """Do as `lock_certain_line`, by an account's name. A transfer that names none may be in any."""
+    if not account_name and method != ManualMethod.BANK_TRANSFER:
+        return None
+    account = await _bank_named(uow, account_name)
+    if account_name and account is None:
+        return None
+    return await lock_certain_line(uow, entry, account_id=account.id if account else None)
 
 
 async def _bank_named(uow: UnitOfWork, name: str) -> MoneyAccount | None:

@@ -1,7 +1,8 @@
 """Finds bank lines' candidates, in the caller's transaction and without locks."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
@@ -10,6 +11,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.bank_line import BankLine, LineOrigin, LinkKind
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.proposals.content import ProposedOrder
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.bank_lines.candidates import (
     PAID_BEFORE_ORDERING,
@@ -20,7 +22,10 @@ from commerce_agent.domain.services.bank_lines.candidates import (
     OpenOrder,
     gross_payouts,
     instalment,
+    mistaken_payment,
+    name_words,
     payer_words,
+    proposed,
     recorded_payouts,
     recorded_settlements,
     repeated_payment,
@@ -29,17 +34,21 @@ from commerce_agent.domain.services.bank_lines.candidates import (
 )
 from commerce_agent.domain.services.bank_lines.dating import BankCalendar
 from commerce_agent.domain.services.bank_lines.matching import RecordedEntry, is_older, is_round
+from commerce_agent.domain.services.bank_lines.proposals import OpenProposal, asked_amounts
 from commerce_agent.domain.services.bank_lines.ranking import (
     certain_candidate,
     is_identified,
+    names_other,
     rank,
     sender_words,
 )
 from commerce_agent.domain.services.payments.amount_search import Fit
 from commerce_agent.domain.services.payments.debts import oldest_first
 from commerce_agent.domain.services.payments.near_amounts import (
+    max_distance,
     near_due_now,
     near_outstanding,
+    near_range,
     near_sum,
 )
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -52,15 +61,61 @@ class _Debtor(NamedTuple):
 
 
 async def find_candidates(
-    uow: UnitOfWork, lines: Sequence[BankLine]
+    uow: UnitOfWork,
+    lines: Sequence[BankLine],
+    *,
+    new_entry: RecordedEntry | None = None,
+    taken: Collection[UUID] = (),
+    proposal_amounts: Mapping[UUID, int] | None = None,
 ) -> dict[UUID, list[Candidate]]:
-    """Return each line's candidates, the likeliest first. An explained line has none."""
+    """Return each line's candidates, the likeliest first. An explained line has none.
+
+    Args:
+        new_entry: An entry that is being recorded. It takes the place of its orders.
+        taken: The entries that the transaction has linked, but not yet written.
+        proposal_amounts: What proposals would book, where the caller has priced them.
+    """
     found: dict[UUID, list[Candidate]] = {line.id: [] for line in lines}
     unexplained = [line for line in lines if not line.is_explained]
     for account_id in {line.account_id for line in unexplained}:
         own = [line for line in unexplained if line.account_id == account_id]
-        found |= await _search_account(uow, account_id, own)
+        start, end = _searched_span(own)
+        # Orders are read first: one that staff are paying now is then seen either way.
+        orders = await uow.bank_matches.open_orders(start=start, end=end)
+        entries = await uow.bank_matches.unlinked_entries(account_id, start=start, end=end)
+        proposals = await _open_proposals(uow, orders, proposal_amounts or {})
+
+        entries = [entry for entry in entries if entry.id not in taken]
+        if new_entry is not None:
+            entries = [new_entry, *(entry for entry in entries if new_entry.id not in entry.ids)]
+            orders = [order for order in orders if order.id not in new_entry.order_ids]
+        found |= await _search(uow, own, entries, orders, proposals)
     return found
+
+
+async def find_lines_for_proposal(
+    uow: UnitOfWork, proposal_id: UUID, amount: int
+) -> list[BankLine]:
+    """Return the credits of about an open proposal's ``amount`` that may be its money.
+
+    Lines with the customer's name come first, then exact ones. A line that names another customer
+    or is certainly something else is left out.
+    """
+    tenant = await uow.tenants.get(uow.tx.tenant_id)
+    near = near_range(amount, 0, tenant.currency)
+    start = await uow.now() - SEARCHED_WITHIN
+    credits = await uow.bank_matches.unexplained_credits(near, start=start)
+    lines = [line for line in credits if proposal_id not in line.rejected_ids]
+    found = await find_candidates(uow, lines, proposal_amounts={proposal_id: amount})
+
+    fitting = {}
+    for line in lines:
+        if certain_candidate(line, found[line.id]):
+            continue
+        for candidate in found[line.id]:
+            if candidate.is_likely and proposal_id in candidate.ids and not candidate.names_other:
+                fitting[line] = (not candidate.is_named, not candidate.is_exact)
+    return sorted(fitting, key=fitting.__getitem__)
 
 
 async def find_lines_for(
@@ -86,19 +141,38 @@ async def find_lines_for(
         if if_certain and certain is None:
             continue
         for candidate in [certain] if certain else candidates:
-            if candidate.is_likely and candidate.ids == set(order_ids):
+            if (
+                candidate.is_likely
+                and candidate.ids == set(order_ids)
+                and not candidate.names_other
+            ):
                 fitting[lines[line_id]] = (not candidate.is_exact, not candidate.is_named)
     return sorted(fitting, key=fitting.__getitem__)
 
 
-async def _search_account(
-    uow: UnitOfWork, account_id: UUID, lines: Sequence[BankLine]
+async def without_other_names(
+    uow: UnitOfWork, lines: Sequence[BankLine], customer_id: UUID
+) -> list[BankLine]:
+    """Leave out the lines that name another customer instead of this one."""
+    tenant = await uow.tenants.get(uow.tx.tenant_id)
+    own = payer_words(await uow.bank_matches.customer_name(customer_id))
+    customers = await _customers_named_by(uow, lines, tenant)
+    return [line for line in lines if not names_other(sender_words(line, tenant), own, customers)]
+
+
+def _searched_span(lines: Sequence[BankLine]) -> tuple[datetime, datetime]:
+    times = [line.paid_at for line in lines]
+    return min(times) - SEARCHED_WITHIN, max(times) + SEARCHED_WITHIN
+
+
+async def _search(
+    uow: UnitOfWork,
+    lines: Sequence[BankLine],
+    entries: Sequence[RecordedEntry],
+    open_orders: Sequence[OpenOrder],
+    proposals: Sequence[OpenProposal],
 ) -> dict[UUID, list[Candidate]]:
-    start = min(line.paid_at for line in lines) - SEARCHED_WITHIN
-    end = max(line.paid_at for line in lines) + SEARCHED_WITHIN
-    # Orders are read first: one that staff are paying now is then seen either way.
-    open_orders = await uow.bank_matches.open_orders(start=start, end=end)
-    entries = await uow.bank_matches.unlinked_entries(account_id, start=start, end=end)
+    start, end = _searched_span(lines)
     items: list[Item] = [*entries, *open_orders]
     fits = list(rough_fits(lines, items))
 
@@ -109,32 +183,93 @@ async def _search_account(
             by_amount[fit.amount].append(candidate)
 
     amounts = await uow.bank_matches.unexplained_amounts(start=start, end=end)
+    amounts |= {line.whole_amount for line in lines if line.is_credit and not line.is_private}
     arrived = OpenCredits.of(amounts, items, lines[0].currency)
     from_couriers = [entry for entry in entries if entry.is_from_courier]
     tenant = await uow.tenants.get(uow.tx.tenant_id)
     without_fee = await _payouts_without_fee(uow, lines, entries, amounts)
     transfers = [line for line in lines if line.is_credit and line.origin is None]
     instalments = await _instalments(uow, transfers, open_orders, tenant)
+    mistakes = await _mistakes(uow, transfers, tenant, start=start)
     repeats = await _repeats(uow, transfers, tenant, start=start)
-    found = {}
+    fitting = {}
+    by_name = {}
     for line in lines:
-        candidates = [
+        proposed_amounts, proposed_names = _proposed(line, proposals, tenant)
+        fitting[line.id] = [
             *by_amount[line.whole_amount],
+            *proposed_amounts,
             *recorded_payouts(line, arrived.unclaimed(from_couriers, line)),
             *gross_payouts(line, without_fee),
             *recorded_settlements(line, entries),
         ]
-        ranked = rank(line, candidates, tenant, arrived=arrived)
+        by_name[line.id] = [*proposed_names, *instalments.get(line.id, ()), *mistakes[line.id]]
+
+    doubtful = [line for line in lines if any(each.is_from_customer for each in fitting[line.id])]
+    customers = await _customers_named_by(uow, doubtful, tenant)
+    found = {}
+    for line in lines:
+        ranked = rank(line, fitting[line.id], tenant, arrived=arrived, customers=customers)
         likely = [each for each in ranked if each.is_likely]
         others = []
-        if not any(each.is_named for each in likely):
-            others += instalments.get(line.id, [])
+        if not any(each.is_named and not each.names_other for each in likely):
+            others += by_name[line.id]
         if not any(is_identified(line, each) for each in likely):
             others += repeats.get(line.id, [])
         if others:
-            ranked = rank(line, [*candidates, *others], tenant, arrived=arrived)
+            candidates = [*fitting[line.id], *others]
+            ranked = rank(line, candidates, tenant, arrived=arrived, customers=customers)
         found[line.id] = ranked
     return found
+
+
+async def _customers_named_by(
+    uow: UnitOfWork, lines: Sequence[BankLine], tenant: Tenant
+) -> set[frozenset[str]]:
+    """Return the `payer_words` of the customers whose names these lines may have."""
+    words = {word for line in lines for word in sender_words(line, tenant)}
+    names = await uow.bank_matches.customer_names(words) if words else []
+    return {name for name in map(payer_words, names) if name <= words}
+
+
+async def _open_proposals(
+    uow: UnitOfWork, open_orders: Sequence[OpenOrder], priced: Mapping[UUID, int]
+) -> list[OpenProposal]:
+    found = await uow.bank_matches.open_proposals()
+    if not found:
+        return []
+    contents = {each.proposal.id: each.proposal.content for each in found}
+    sales = {key: sale for key, sale in contents.items() if isinstance(sale, ProposedOrder)}
+    ids = {line.product_id for sale in sales.values() for line in sale.lines if line.product_id}
+    products = await uow.products.find_many(list(ids), lock=False)
+    variants = {variant.id: variant for product in products for variant in product.variants}
+
+    dues: dict[UUID, frozenset[int]] = {
+        order.id: frozenset({order.due_now, order.outstanding} - {0}) for order in open_orders
+    }
+    dues |= {key: asked_amounts(sale, variants) for key, sale in sales.items()}
+    return [
+        replace(each, amounts=frozenset([priced[each.id]])) if each.id in priced else each
+        for each in (OpenProposal.of(proposal, dues) for proposal in found)
+    ]
+
+
+def _proposed(
+    line: BankLine, proposals: Sequence[OpenProposal], tenant: Tenant
+) -> tuple[list[Candidate], list[Candidate]]:
+    """Return the proposals that a credit's amount fits, and the others whose customer it names."""
+    if not (proposals and line.is_credit):
+        return [], []
+    words = sender_words(line, tenant)
+    by_amount = []
+    by_name = []
+    for proposal in proposals:
+        candidate = proposed(line, proposal)
+        if line.whole_amount in candidate.recorded:
+            by_amount.append(candidate)
+        elif candidate.payer_words and candidate.payer_words <= words:
+            by_name.append(candidate)
+    return by_amount, by_name
 
 
 async def _payouts_without_fee(
@@ -184,6 +319,37 @@ async def _instalments(
         earlier = (debt for debt in debtor.debts if not is_older(line, debt.placed_at, calendar))
         if debts := oldest_first(orders[debt.id] for debt in earlier):
             found[line.id].append(instalment(line, debtor.name, debts))
+    return found
+
+
+async def _mistakes(
+    uow: UnitOfWork, lines: Sequence[BankLine], tenant: Tenant, *, start: datetime
+) -> defaultdict[UUID, list[Candidate]]:
+    """Return, by line, its named customer's orders that a near line without her name has paid."""
+    distance = max_distance(tenant.currency)
+    amounts = {line.whole_amount for line in lines}
+    by_name = defaultdict(list)
+    for paid in await uow.bank_matches.paid_by_lines(amounts, distance=distance, start=start):
+        name = payer_words(paid.payer)
+        if name and not name <= set(name_words(paid.text)):
+            by_name[name].append(paid)
+
+    pairs = []
+    for line in lines:
+        words = sender_words(line, tenant)
+        named = (paid for name in by_name if name <= words for paid in by_name[name])
+        pairs += [
+            (line, each) for each in named if abs(each.amount - line.whole_amount) <= distance
+        ]
+    ids = {paid.order_id for _, paid in pairs}
+    orders = {order.id: order for order in await uow.bank_matches.read_orders(ids)}
+
+    found = defaultdict(list)
+    for line, paid in pairs:
+        order = orders[paid.order_id]
+        had_code = order.has_unique_amount and not is_round(paid.amount, tenant.currency)
+        if not had_code:
+            found[line.id].append(mistaken_payment(line, order, paid))
     return found
 
 

@@ -1,0 +1,270 @@
+"""Without codes, equal amounts are told apart by names, rivals and open proposals, or by staff."""
+
+import re
+from datetime import timedelta
+from html import unescape
+from uuid import UUID
+
+import pytest
+import pytest_asyncio
+
+from commerce_agent.application.services.bank_links.candidates import find_lines_for_proposal
+from commerce_agent.domain.entities.proposals.content import PaymentBasis, ProposedPayment
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
+from shared.kernel.clock import utc_now
+from shared.kernel.money import Money
+from shared.persistence.database import open_database
+from tests.support.bank.page import bank as bank
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.console import text_of
+from tests.support.gateway.corrections import rupiah
+from tests.support.gateway.packing import packing_api as packing_api
+from tests.support.gateway.work import WorkShop
+
+PRICE = 112_000
+BOTH_ORDERS = pytest.mark.parametrize("is_line_first", [True, False])
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def work(bank, packing_api, shop, gateway_db):
+    async with open_database(gateway_db.settings) as database:
+        work = WorkShop(packing_api, shop, gateway_db, database)
+        work._items = bank._items
+        yield work
+
+
+async def customer(bank, name, owes=0):
+    key = (await bank.must("POST", "/customers", {"name": name}))["id"]
+    if owes:
+        await bank.must("POST", f"/customers/{key}/opening-balances", {"amount": rupiah(owes)})
+    return key
+
+
+async def chat_of(bank, work, name):
+    return await work.chat({"customer_id": await customer(bank, name)})
+
+
+def payment(order_id=None, amount=None, **fields):
+    return ProposedPayment(
+        order_id=order_id and UUID(str(order_id)),
+        amount=amount and Money(amount, "IDR"),
+        paid_at=utc_now(),
+        paid_before=Money(0, "IDR"),
+        **{"method": ManualMethod.BANK_TRANSFER} | fields,
+    )
+
+
+async def line_and_receipt(bank, order, text, *, is_line_first):
+    """Record an order as paid and report a line of its amount, in either order."""
+    amount = order["total"]["amount"]
+    if not is_line_first:
+        await bank.record(order, amount)
+    line = await bank.reports(amount, text)
+    if is_line_first:
+        await bank.record(order, amount)
+    return line
+
+
+async def paid_by(bank, line):
+    links = (await bank.must("GET", f"/bank-lines/{line}"))["links"]
+    query = "SELECT order_id::text FROM payments WHERE id = $1"
+    return [await bank.db.fetchval(query, UUID(link["entry_id"])) for link in links]
+
+
+async def leads_to(bank, line):
+    """Return the address of a line's first button or link."""
+    actions = (await bank.page(f"?line={line}")).partition('class="bank-actions"')[2]
+    return unescape(re.search(r'(?:href|hx-post|hx-get)="(.*?)"', actions)[1])
+
+
+async def record(bank, proposal):
+    url = f"/console/proposals/{proposal}/accept"
+    response = await bank.api.http.post(url, headers=bank.owner)
+    assert "x-done" in response.headers, response.text
+
+
+@BOTH_ORDERS
+async def test_a_line_with_his_name_pays_his_order_and_not_her_receipt(bank, is_line_first):
+    hers, his = [await bank.placed(name=name) for name in ("Sari", "Budi Santoso")]
+
+    line = await line_and_receipt(bank, hers, "CR BUDI SANTOSO", is_line_first=is_line_first)
+
+    assert not await bank.is_explained(line)
+    await bank.accepts(line)
+    assert await paid_by(bank, line) == [his["id"]]
+    assert "The bank shows every transfer" not in await bank.page()
+
+
+@BOTH_ORDERS
+@pytest.mark.parametrize(("name", "owes"), [("Budi 🌸", 0), ("Budi", 300_000), ("Sari Budi", 0)])
+async def test_a_line_that_names_any_other_customer_takes_a_choice(bank, name, owes, is_line_first):
+    await customer(bank, name, owes)
+    hers = await bank.placed(name="Sari")
+
+    line = await line_and_receipt(bank, hers, f"CR {name.upper()}", is_line_first=is_line_first)
+
+    assert not await bank.is_explained(line)
+    assert (await bank.first_button(line)).endswith("/candidates")
+
+
+@BOTH_ORDERS
+@pytest.mark.parametrize(("sender", "is_linked"), [("CR SARI", True), ("CR", False)])
+async def test_beside_an_equal_order_only_her_name_links(bank, sender, is_linked, is_line_first):
+    hers, _ = [await bank.placed(name=name) for name in ("Sari", "Budi")]
+
+    line = await line_and_receipt(bank, hers, sender, is_line_first=is_line_first)
+
+    assert await bank.is_explained(line) is is_linked
+
+
+@BOTH_ORDERS
+async def test_without_a_rival_a_line_needs_no_name(bank, is_line_first):
+    hers = await bank.placed()
+
+    line = await line_and_receipt(bank, hers, "CR SUAMI", is_line_first=is_line_first)
+
+    assert await paid_by(bank, line) == [hers["id"]]
+
+
+async def test_a_statement_gives_each_receipt_its_payers_line_and_the_last_one_the_rest(bank):
+    orders = [await bank.placed(name=name) for name in ("Sari", "Budi", "Rina")]
+    for order in orders:
+        await bank.record(order, PRICE)
+
+    body = {"lines": [bank.next_line(PRICE, text) for text in ("CR", "CR RINA", "CR BUDI")]}
+    lines = (await bank.must("POST", "/bank-lines", body))["lines"]
+
+    paid = [await paid_by(bank, line["id"]) for line in lines]
+    assert paid == [[orders[index]["id"]] for index in (0, 2, 1)]
+
+
+async def test_equal_expenses_are_interchangeable(bank):
+    fee = {"category": "fees", "method": "bank_transfer", "amount": 2_500}
+    for _ in range(12):
+        await bank.must("POST", "/expenses", fee)
+
+    body = {"lines": [bank.next_line(-2_500) for _ in range(13)]}
+    lines = (await bank.must("POST", "/bank-lines", body))["lines"]
+
+    assert sum(line["is_explained"] for line in lines) == 12
+
+
+async def test_a_line_leads_to_its_card_and_is_linked_when_that_is_recorded(bank, work):
+    await customer(bank, "Rina", owes=200_000)
+    chat = await chat_of(bank, work, "Budi")
+    sale = await work.proposed_order(chat)
+    paid = await work.propose(chat, payment(sale))
+    line = await bank.reports(200_000, "CR")
+
+    assert (await leads_to(bank, line)).startswith(f"/console/inbox/{chat.id}#proposal-")
+    assert await bank.must("POST", "/bank-lines/private", {"line_ids": [line]}) == {"line_ids": []}
+
+    named = await bank.reports(200_000, "CR BUDI")
+    for proposal in (sale, paid):
+        await record(bank, proposal)
+    assert await paid_by(bank, named) == [str(sale)]
+    assert not await bank.is_explained(line)
+
+
+@pytest.mark.parametrize(
+    ("amount", "text", "fits"),
+    [
+        (182_600, "CR", True),
+        (183_000, "CR", True),
+        (50_000, "CR BUDI", True),
+        (50_000, "CR", False),
+    ],
+)
+async def test_a_card_fits_by_its_stated_total_or_by_name(bank, work, amount, text, fits):
+    chat = await chat_of(bank, work, "Budi")
+    sale = await work.proposed_order(chat, stated_total=Money(182_600, "IDR"))
+
+    address = await leads_to(bank, await bank.reports(amount, text))
+
+    assert address.endswith(f"#proposal-{sale}" if fits else "/private")
+
+
+@BOTH_ORDERS
+async def test_another_customers_card_keeps_a_line_from_her_receipt(bank, work, is_line_first):
+    question = payment(amount=PRICE, basis=PaymentBasis.CUSTOMER)
+    await work.propose(await chat_of(bank, work, "Budi"), question)
+
+    line = await line_and_receipt(bank, await bank.placed(), "CR", is_line_first=is_line_first)
+
+    assert not await bank.is_explained(line)
+    assert (await bank.first_button(line)).endswith("/candidates")
+    assert "Record the payment of Budi" in await bank.page(f"/lines/{line}/candidates")
+
+
+async def test_a_card_of_cash_takes_no_line_by_its_amount(bank, work):
+    cash = payment(amount=70_000, method=ManualMethod.CASH)
+    await work.propose(await chat_of(bank, work, "Budi"), cash)
+
+    assert (await leads_to(bank, await bank.reports(70_000))).endswith("/private")
+
+
+async def test_a_card_finds_its_lines_without_those_of_other_customers(bank, work):
+    await customer(bank, "Rina")
+    proposal = await work.propose(await chat_of(bank, work, "Budi"), payment())
+    named, unnamed, _ = [await bank.reports(70_000, text) for text in ("BUDI", "CR", "RINA")]
+
+    async with work.uow(work.shop.id) as uow:
+        lines = await find_lines_for_proposal(uow, proposal, 70_000)
+
+    assert [str(line.id) for line in lines] == [named, unnamed]
+
+
+async def test_her_own_line_leads_to_the_private_money_that_paid_her_order(bank):
+    order = await bank.placed(name="Sari")
+    private = await bank.reports(PRICE, "CR MAMA")
+    await bank.chooses(private)
+
+    line = await bank.reports(PRICE, "CR SARI")
+
+    choices = await bank.page(await bank.first_button(line))
+    assert "CR MAMA" in choices
+    assert f"?line={private}" in choices
+    assert await bank.is_on_home()
+    await bank.does(private, "undo")
+    await bank.accepts(line)
+    assert await paid_by(bank, line) == [order["id"]]
+    assert not await bank.is_on_home()
+
+
+async def test_an_instalment_with_her_name_is_on_home_also_after_an_upgrade(bank, work):
+    await customer(bank, "Rina", owes=300_000)
+    await bank.reports(50_000, "CR MAMA")
+    assert not await bank.is_on_home()
+
+    await bank.reports(50_000, "CR RINA")
+    assert await bank.is_on_home()
+
+    await bank.run_tasks()
+    await work.db.execute("UPDATE bank_lines SET candidate_ids = NULL")
+    await SqlSweeper(work.uow.args[0]).restore_lost_work()
+    await bank.run_tasks()
+    assert await bank.is_on_home()
+
+
+async def test_a_line_is_on_home_once_its_proposed_order_is_recorded(bank, work):
+    agreed_at = utc_now() - timedelta(minutes=5)
+    sale = await work.proposed_order(await chat_of(bank, work, "Budi"), agreed_at=agreed_at)
+    await bank.reports(200_000, "CR BUDI")
+    assert not await bank.is_on_home()
+
+    await record(bank, sale)
+
+    assert await bank.is_on_home()
+
+
+@pytest.mark.parametrize(("sender", "is_shown"), [("CR SARI", True), ("CR BUDI", False)])
+async def test_her_proof_is_not_shown_beside_his_transfer(bank, work, sender, is_shown):
+    await customer(bank, "Budi")
+    order = await bank.placed(name="Sari")
+    await work.proof(order)
+    await bank.reports(PRICE, sender)
+
+    url = f"/console/orders/{order['id']}/approve-proof"
+
+    assert ("Your bank shows" in await text_of(bank.api.http, url, bank.owner)) is is_shown
