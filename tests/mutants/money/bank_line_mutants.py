@@ -15,6 +15,9 @@ WIDER = "tests/integration/commerce_agent/bank_lines/test_wider_matching.py"
 LINKS = "tests/integration/commerce_agent/bank_lines/test_links.py"
 PRIVATE = "tests/integration/gateway/bank_page/test_private_lines.py"
 CANDIDATES = "tests/integration/gateway/bank_page/test_candidates.py"
+WHOSE = "tests/integration/gateway/bank_page/test_whose_money.py"
+LINKING = f"{SOURCE}/domain/services/bank_lines/linking.py"
+SEARCH = f"{SOURCE}/application/services/bank_links/candidates.py"
 ANY_ORDER = (
     "tests/unit/commerce_agent/domain/bank_lines/test_counting.py"
     "::test_readings_give_the_same_lines_in_any_order_and_when_repeated"
@@ -132,6 +135,51 @@ BANK_LINES = (
             f"{CANDIDATES}::test_two_orders_of_one_price_open_a_choice_unless_the_line_names_one",
         ),
         says='== "candidates"',
+    ),
+    Mutant(
+        name="line-links-past-a-rival",
+        breaks="a line without a name vouches for a receipt while another customer owes as much",
+        file=LINKING,
+        old="        and not any(is_rival(line, candidate, other) for other in others)\n",
+        new="",
+        tests=(f"{WHOSE}::test_beside_an_equal_order_only_her_name_links",),
+        says="is is_linked",
+    ),
+    Mutant(
+        name="other-customers-name-ignored",
+        breaks="a line with one customer's name vouches for another's receipt",
+        file=RANKING,
+        old="names_other=is_doubted(each)",
+        new="names_other=False",
+        tests=(f"{WHOSE}::test_a_line_that_names_any_other_customer_takes_a_choice",),
+        says="assert not await bank.is_explained(line)",
+    ),
+    Mutant(
+        name="line-misses-proposals",
+        breaks="the money of a sale that is still a proposal is offered as private",
+        file=SEARCH,
+        old="if not (proposals and line.is_credit):",
+        new="if True:",
+        tests=(f"{WHOSE}::test_a_card_fits_by_its_stated_total_or_by_name",),
+        says="assert address.endswith",
+    ),
+    Mutant(
+        name="mistaken-payment-hidden",
+        breaks="a buyer's line does not lead to the private money that paid her order",
+        file=SEARCH,
+        old="if not had_code:",
+        new="if False:",
+        tests=(f"{WHOSE}::test_her_own_line_leads_to_the_private_money_that_paid_her_order",),
+        says='.endswith("/candidates")',
+    ),
+    Mutant(
+        name="home-misses-new-order",
+        breaks="Home keeps a line's old candidates after a new order",
+        file=f"{SOURCE}/application/services/bank_links/open_credits.py",
+        old="if await uow.bank_matches.has_open_credits():",
+        new="if False:",
+        tests=(f"{PRIVATE}::test_a_credit_returns_for_a_new_order_but_not_for_a_rejected_one",),
+        says="([line], True)",
     ),
     Mutant(
         name="equal-transfers-count-once",

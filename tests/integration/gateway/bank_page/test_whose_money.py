@@ -222,7 +222,8 @@ async def test_her_own_line_leads_to_the_private_money_that_paid_her_order(bank)
 
     line = await bank.reports(PRICE, "CR SARI")
 
-    choices = await bank.page(await bank.first_button(line))
+    assert (await bank.first_button(line)).endswith("/candidates")
+    choices = await bank.page(f"/lines/{line}/candidates")
     assert "CR MAMA" in choices
     assert f"?line={private}" in choices
     assert await bank.is_on_home()
