@@ -13,6 +13,9 @@ _ORDER_FIELDS = (
     *("deposit", "amount_paid", "amount_due"),
 )
 _LINE_FIELDS = ("sku", "quantity", "unit_price", "amount")
+_DEBT_FIELDS = ("amount_due", "collect_later", "fulfilment_status", "is_opening_balance")
+_VARIANT_FIELDS = ("price", "stock", "on_hand", "unit", "pack")
+_PROPOSAL_FIELDS = ("id", "kind", "quoted_ids", "text", "order_id", "method", "review")
 
 
 async def read_order(read, order_id):
@@ -35,6 +38,24 @@ async def read_balances(read):
     """Return each money account's balance, by its id. Releases before 0.5.0 have no accounts."""
     accounts = (await read("/money-accounts"))["data"]
     return {account["id"]: _plain(account["balance"]) for account in accounts}
+
+
+async def read_grocery(read, order_ids):
+    """Return the named orders, the debts, the stock and the open proposals. It needs 0.6.0."""
+    products = (await read("/products"))["data"]
+    variants = [variant for product in products for variant in product["variants"]]
+    debts = (await read("/receivables"))["data"]
+    proposals = (await read("/proposals"))["data"]
+    return {
+        "orders": {name: await read_order(read, each) for name, each in order_ids.items()},
+        "debts": {each["order_id"]: _fields(each, _DEBT_FIELDS) for each in debts},
+        "variants": {each["sku"]: _fields(each, _VARIANT_FIELDS) for each in variants},
+        "proposals": [_fields(each, _PROPOSAL_FIELDS) for each in proposals],
+    }
+
+
+def _fields(body, names):
+    return _plain({name: body[name] for name in names if name in body})
 
 
 def _plain(value):

@@ -5,7 +5,8 @@ turn in the middle of its journal, a staff reply, a shipping notice, a webhook d
 Release 0.2 has a third shop, on the Cloud API. Release 0.3 has a fourth, with deposits,
 corrections, returns and a waiting courier booking. Release 0.4 adds expenses, returns of COD
 orders, chats that wait for an answer, and a backup in a bucket. Release 0.5 adds bank lines, a
-courier's partial payout, a waiting deal, and a turn with pending tool calls.
+courier's partial payout, a waiting deal, and a turn with pending tool calls. Release 0.6 adds a
+fifth shop, whose owner answers on her phone, with debts and open proposals.
 """
 
 import asyncio
@@ -33,7 +34,7 @@ from ai_platform.embedded.prepare import create_empty_database
 from commerce_agent.infrastructure.persistence.orders.tables import IS_COLLECTION_STALE
 from shared.persistence.connect import connect, connect_arguments
 from tests.support.fakes.fake_biteship import FakeBiteship
-from tests.support.fakes.fake_llm import FakeLlm
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
 from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
 from tests.support.fakes.fake_midtrans import FakeMidtrans, SnapPage
 from tests.support.fakes.fake_waha import FakeWaha
@@ -76,7 +77,8 @@ RELEASE_0_2 = Release("0.2.0", commit="90c79c36", schema="0074")
 RELEASE_0_3 = Release("0.3.0", commit="7f0af138", schema="0109")
 RELEASE_0_4 = Release("0.4.0", commit="abef6fd1", schema="0133")
 RELEASE_0_5 = Release("0.5.0", commit="9fb715cf", schema="0154")
-RELEASES = (RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5)
+RELEASE_0_6 = Release("0.6.0", commit="b5473b54", schema="0181")
+RELEASES = (RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6)
 
 # The tests of backups use the oldest release.
 FACTS = RELEASE_0_1.facts
@@ -133,6 +135,11 @@ class Servers:
 
     def texts(self):
         return {name: self.waha.texts(chat) for name, chat in CHATS.items()}
+
+
+def say_or_propose_nothing(request: LlmRequest) -> Step:
+    """A rule for the fake model that ends a turn, and a reading too."""
+    return CallTools(("propose", {})) if "propose" in request.tool_names else Say("Ada, Kak.")
 
 
 @asynccontextmanager

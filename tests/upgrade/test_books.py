@@ -22,6 +22,7 @@ from shared.persistence.database import open_database
 from shared.persistence.migrate import migrate
 from shared.persistence.roles import OWNER, RUNTIME
 from tests.support import rows
+from tests.upgrade.make_fixture_0_6 import GROCERY
 from tests.upgrade.release import RELEASE_0_1, RELEASE_0_2, RELEASES, read_rows
 
 MARCH = Period(date(2026, 3, 1), date(2026, 3, 31))
@@ -106,10 +107,10 @@ async def test_the_orders_that_a_release_stored_keep_their_figures(release, old_
     orders = {}
     async with temporary_server(DataDir(old_data_dir)) as postgres:
         before = await read_rows(postgres.url(OWNER, "ai_platform"))
-        # test_upgrade.py compares this shop with the figures that its release gave
-        dresses = {row["id"] for row in before["tenants"] if row["slug"] == "dress-laras"}
+        # test_upgrade.py compares these shops with the figures that their release gave
+        others = {row["id"] for row in before["tenants"] if row["slug"] in ("dress-laras", GROCERY)}
         for table in ("orders", "payments"):
-            before[table] = [row for row in before[table] if row["tenant_id"] not in dresses]
+            before[table] = [row for row in before[table] if row["tenant_id"] not in others]
         await prepare_database(postgres)
         settings = DatabaseSettings(database_url=postgres.url(RUNTIME, "ai_platform"))
         async with open_database(settings) as database:

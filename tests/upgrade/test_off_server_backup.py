@@ -45,6 +45,7 @@ from tests.upgrade.release import (
     KEYS,
     RELEASE_0_4,
     RELEASE_0_5,
+    RELEASE_0_6,
     install,
     load,
     open_servers,
@@ -535,7 +536,7 @@ async def test_up_uploads_before_a_migration_and_daily_and_comes_back():
         assert (folder / "new" / picture).read_bytes() == FILES[picture]
 
 
-@pytest.mark.parametrize("release", [RELEASE_0_4, RELEASE_0_5], ids=lambda r: r.name)
+@pytest.mark.parametrize("release", [RELEASE_0_4, RELEASE_0_5, RELEASE_0_6], ids=lambda r: r.name)
 async def test_a_backup_that_a_release_uploaded_is_restored(release, bucket, folder):
     uploaded = release.folder / "bucket"
     for path in uploaded.rglob("*.age"):
@@ -547,7 +548,7 @@ async def test_a_backup_that_a_release_uploaded_is_restored(release, bucket, fol
     key = {"RECOVERY_KEY": release.facts["recovery_key"]}
     done = run("restore", "--from-bucket", "--data-dir", folder / "new", env=key)
 
-    assert "4 shops" in done.stdout, done.stderr
+    assert f"{len(release.shops)} shops" in done.stdout, done.stderr
     assert "Warning" not in done.stdout + done.stderr
     async with temporary_server(DataDir(folder / "new")) as postgres:
         restored = await read_rows(postgres.url(OWNER, "ai_platform"))

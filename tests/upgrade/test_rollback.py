@@ -18,7 +18,6 @@ from ai_platform.embedded.prepare import prepare_database
 from bench.scenarios.release import environment_of, unpack
 from shared.persistence.roles import OWNER, RUNTIME
 from shared.version import VERSION
-from tests.support.fakes.fake_llm import Say
 from tests.support.servers.stack import PASSWORD
 from tests.support.servers.up import COMMAND, Up, ai_platform
 from tests.support.waiting import until
@@ -26,7 +25,15 @@ from tests.upgrade.books import SHOP_ZONE, as_recorded, read_day, read_order
 from tests.upgrade.make_fixture import ORDER
 from tests.upgrade.make_fixture_0_2 import ADDRESS, rupiah
 from tests.upgrade.make_fixture_0_4 import UNSENT_RECAP
-from tests.upgrade.release import RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, Running
+from tests.upgrade.make_fixture_0_6 import GROCERY, GROCERY_CHATS, read_chat, sale_of_oil
+from tests.upgrade.release import (
+    RELEASE_0_3,
+    RELEASE_0_4,
+    RELEASE_0_5,
+    RELEASE_0_6,
+    Running,
+    say_or_propose_nothing,
+)
 
 PAGES = ("", "orders", "inbox", "customers", "products", "payments/cash-book", "reports")
 PAGES += ("settings/audit-log", "settings/team", "settings/shipping")
@@ -49,7 +56,7 @@ def old_code(release, tmp_path):
 
 
 class Trading:
-    """The services of one version on the shared database, and three of its shops."""
+    """The services of one version on the shared database, and some of its shops."""
 
     def __init__(self, up, http, servers, owner_url):
         self.http = http
@@ -57,7 +64,10 @@ class Trading:
         self.coffee = Running(up, http, servers.release, "kopi-senja")
         self.tea = Running(up, http, servers.release, "teh-sore")
         self.dresses = Running(up, http, servers.release, "dress-laras")
-        for shop in (self.coffee, self.tea, self.dresses):
+        self.grocery = None
+        if GROCERY in servers.release.shops:
+            self.grocery = Running(up, http, servers.release, GROCERY)
+        for shop in filter(None, (self.coffee, self.tea, self.dresses, self.grocery)):
             shop.owner_url = owner_url
 
     async def says(self, chat, text):
@@ -74,6 +84,26 @@ class Trading:
         self.servers.llm.script(*UNSENT_RECAP)
         await self.tea.receives(self.tea.hooks.message("kopi susu 2, ambil", chat=chat))
         await until(lambda: not self.servers.llm.pending, seconds=60)
+
+    async def leave_proposals(self):
+        """Have a paid sale read in one of the grocery's chats, and return that chat's id."""
+        shop = self.grocery
+        chat = GROCERY_CHATS["reply"]
+        texts = ("minyak 1 ya bu", "> ada, ambil saja", "> 18rb sudah saya terima")
+        order = sale_of_oil(1, messages=[2, 3])
+        payment = {"messages": [4], "order": "new1", "method": "cash", "amount": 18_000}
+        await shop.settled()
+        place = (shop.owner_url, shop.receives, shop.hooks, self.servers.llm, chat)
+        await read_chat(*place, *texts, orders=[order], payments=[payment])
+        return await shop.value(f"SELECT id FROM conversations WHERE address = '{chat}'")
+
+    async def accept_proposals(self, chat_id):
+        """Accept a chat's order and then its payment, and return the order's id."""
+        found = await self.grocery.get(f"/proposals?conversation_id={chat_id}")
+        ids = {each["kind"]: each["id"] for each in found}
+        for kind in ("order", "payment"):
+            await self.grocery.call("POST", f"/proposals/{ids[kind]}/accept", {})
+        return ids["order"]
 
     async def sell_in_chat(self, chat):
         await self.says(chat, ORDER)
@@ -113,7 +143,7 @@ class Trading:
     async def orders(self):
         return {
             each["id"]: await read_order(shop.read, each["id"])
-            for shop in (self.coffee, self.dresses)
+            for shop in filter(None, (self.coffee, self.dresses, self.grocery))
             for each in await shop.get("/orders")
             if each["number"]
         }
@@ -162,7 +192,8 @@ async def trading(data_dir, servers, postgres, version, code):
 @pytest.mark.parametrize(
     "release",
     [
-        RELEASE_0_5,
+        RELEASE_0_6,
+        pytest.param(RELEASE_0_5, marks=pytest.mark.whole),
         pytest.param(RELEASE_0_4, marks=pytest.mark.whole),
         pytest.param(RELEASE_0_3, marks=pytest.mark.whole),
     ],
@@ -173,7 +204,7 @@ async def test_a_release_trades_on_todays_schema_and_today_goes_on(
 ):
     data_dir = folder / "services"
     release.write_files(data_dir)
-    servers.llm.rule = lambda _: Say("Ada, Kak.")
+    servers.llm.rule = say_or_propose_nothing
     servers.midtrans.pay(release.unpaid)
     async with temporary_server(DataDir(old_data_dir)) as postgres:
         await prepare_database(postgres)
@@ -194,6 +225,8 @@ async def test_a_release_trades_on_todays_schema_and_today_goes_on(
             await new.post(f"/orders/{unpaid}/corrections", name="Bu Rina")
             await new.post("/expenses", amount=rupiah(5_000), category="rent", method="cash")
             booking = await new.book(paid)
+            if new.grocery:
+                proposing_chat = await new.leave_proposals()
             if release is not RELEASE_0_3:
                 await new.leave_a_turn("6281255500004@c.us")
             await new.dresses.couriers_followed()
@@ -205,7 +238,7 @@ async def test_a_release_trades_on_todays_schema_and_today_goes_on(
         async with trading(data_dir, servers, postgres, release.version, old_code) as old:
             read = await old.orders()
             assert (read.keys(), read) == (written.keys(), as_recorded(written, read))
-            for shop in (old.coffee, old.dresses):
+            for shop in filter(None, (old.coffee, old.dresses, old.grocery)):
                 await old.read_all_lists(shop)
                 await old.open_console(shop)
             if release is not RELEASE_0_3:
@@ -216,6 +249,9 @@ async def test_a_release_trades_on_todays_schema_and_today_goes_on(
                 await old.says("6281255500002@c.us", "ya")
             await old.says("6281255500005@c.us", ORDER)
             await old.sell_in_chat("6281255500003@c.us")
+            if old.grocery:
+                recorded = await old.accept_proposals(proposing_chat)
+                assert (await read_order(old.grocery.read, recorded))["amount_paid"] == 18_000
             await old.pay(unpaid)
             await old.pay(delivered)
             delivered_since = await old.deliver_by_cod()

@@ -17,16 +17,16 @@ from ai_platform.embedded.prepare import prepare_database
 from shared.persistence.connect import connect
 from shared.persistence.roles import OWNER
 from tests.support.fakes import meta_webhooks
-from tests.support.fakes.fake_llm import Say
 from tests.support.fakes.receiver import verified
 from tests.support.fakes.waha_webhooks import Webhook
 from tests.support.servers.up import ai_platform
 from tests.support.waiting import until
-from tests.upgrade.books import as_recorded, read_balances, read_day, read_order
+from tests.upgrade.books import as_recorded, read_balances, read_day, read_grocery, read_order
 from tests.upgrade.kept_rows import changed_rows
 from tests.upgrade.make_fixture import PICTURE
 from tests.upgrade.make_fixture_0_4 import FOR_STAFF, OPEN_CHATS
 from tests.upgrade.make_fixture_0_5 import DEAL_CHAT, LEFT_OVER, PENDING_CALLS_CHAT, bank_line
+from tests.upgrade.make_fixture_0_6 import GROCERY, GROCERY_CHATS, PROPOSED_REPLY
 from tests.upgrade.release import (
     CHATS,
     RELEASE_0_1,
@@ -34,6 +34,7 @@ from tests.upgrade.release import (
     RELEASE_0_3,
     RELEASE_0_4,
     RELEASE_0_5,
+    RELEASE_0_6,
     RELEASES,
     Running,
     Servers,
@@ -41,6 +42,7 @@ from tests.upgrade.release import (
     open_servers,
     read_rows,
     running,
+    say_or_propose_nothing,
     server_folder,
 )
 
@@ -89,7 +91,7 @@ async def upgraded(request):
         data_dir = folder / "old"
         async with open_servers(release) as servers:
             days_moved = await install(data_dir, servers)
-            servers.llm.rule = lambda _: Say("Ada, Kak.")
+            servers.llm.rule = say_or_propose_nothing
             servers.midtrans.pay(release.unpaid)
             async with running(data_dir, servers) as shop:
                 yield Upgraded(shop, servers, days_moved)
@@ -308,8 +310,9 @@ class TestRelease04(WithOpenChats):
         await check_the_past_days(upgraded)
 
 
-class TestRelease05(WithOpenChats):
-    release = RELEASE_0_5
+class WithBankLines(WithOpenChats):
+    """The tests of every release since 0.5."""
+
     region_question = "kecamatan dan kota mana"
     region_answer = "kec. Sumur Bandung"
 
@@ -364,6 +367,10 @@ class TestRelease05(WithOpenChats):
 
         await check_that_the_recap_sells(upgraded, DEAL_CHAT, 30_000)
 
+
+class TestRelease05(WithBankLines):
+    release = RELEASE_0_5
+
     async def test_a_turn_makes_its_pending_calls_and_repeats_no_finished_one(self, upgraded):
         tea = upgraded.of("teh-sore")
 
@@ -378,17 +385,112 @@ class TestRelease05(WithOpenChats):
         assert changes == [2, 2, 2, 3, 1, 0]
 
     async def test_each_stored_reply_can_still_be_explained(self, upgraded):
-        tea = upgraded.of("teh-sore")
-        await tea.settled()
-        tools = set()
-        for shop in (upgraded.shop, tea):
-            for chat in await shop.get("/conversations"):
-                path = f"/conversations/{chat['id']}/messages"
-                replies = [each for each in await shop.get(path) if each["by"] == "ai"]
-                for reply in replies:
-                    trace = await shop.read(f"{path}/{reply['id']}/why")
-                    tools |= {step["name"] for step in trace["steps"]}
+        tools = await explained_tools(upgraded)
         assert tools >= {"add_to_order", "ask_staff", "check_stock", "update_order_item"}
+
+
+@pytest_asyncio.fixture(scope="class", loop_scope="session")
+async def grocery(upgraded):
+    """The grocery, with its ``books`` from before any test changed them."""
+    shop = upgraded.of(GROCERY)
+    shop.books = await read_grocery(shop.read, shop.facts["order_ids"])
+    return shop
+
+
+class TestRelease06(WithBankLines):
+    release = RELEASE_0_6
+
+    async def test_each_stored_reply_can_still_be_explained(self, upgraded):
+        assert await explained_tools(upgraded) >= {"add_to_order", "ask_staff"}
+
+    async def test_debts_stock_and_proposals_are_as_they_were(self, grocery):
+        recorded = grocery.facts["books"]
+        kinds = sorted(each["kind"] for each in recorded["proposals"])
+        assert kinds == ["order", "payment", "payment", "reply"]
+        assert grocery.books["debts"].keys() == recorded["debts"].keys()
+        assert as_recorded(grocery.books, recorded) == recorded
+
+    async def test_the_console_shows_the_open_work(self, grocery):
+        login = {"email": f"owner@{GROCERY}.example", "password": self.release.facts["password"]}
+        await grocery.http.post("/console/login", data=login)
+        orders = [f"orders/{each}" for each in grocery.facts["order_ids"].values()]
+        chats = [f"inbox/{each['id']}" for each in await grocery.get("/conversations")]
+
+        for path in ("", "proposals", "orders", "payments", *orders, *chats):
+            page = await grocery.http.get(f"/console/{path}", follow_redirects=True)
+            assert (page.status_code, "login" in page.url.path) == (200, False), path
+        grocery.http.cookies.clear()
+
+    async def test_the_proposed_order_takes_steps_and_a_pack_from_the_stock(self, grocery):
+        order_id = grocery.facts["proposal_ids"]["order"]
+
+        await grocery.call("POST", f"/proposals/{order_id}/accept", {"expected_total": 141_000})
+
+        books = await read_grocery(grocery.read, {"new": order_id})
+        lines = books["orders"]["new"]["lines"]
+        assert {line["sku"]: line["quantity"] for line in lines} == {"BRS": 15, "MI-DUS": 1}
+        stock = {sku: books["variants"][sku]["stock"] for sku in ("BRS", "MI", "MI-DUS")}
+        assert stock == {"BRS": 500 - 25 - 15, "MI": 200 - 2 * 40, "MI-DUS": 3}
+
+    @pytest.mark.parametrize(
+        ("name", "paid", "due"), [("part", 40_000, 50_000), ("whole", 54_000, 0)]
+    )
+    async def test_a_proposed_payment_can_be_accepted(self, grocery, name, paid, due):
+        await grocery.call("POST", f"/proposals/{grocery.facts['proposal_ids'][name]}/accept", {})
+
+        order = await read_order(grocery.read, grocery.facts["order_ids"][name])
+        assert (order["amount_paid"], order["amount_due"]) == (paid, due)
+
+    async def test_the_proposed_reply_can_be_sent(self, upgraded, grocery):
+        await grocery.call(
+            "POST", f"/proposals/{grocery.facts['proposal_ids']['reply']}/accept", {}
+        )
+
+        sent = await until(lambda: upgraded.servers.waha.texts(GROCERY_CHATS["reply"]))
+        assert sent == [PROPOSED_REPLY]
+
+    @pytest.mark.parametrize(
+        ("name", "due"), [("tab", 155_000), ("opening_balance", 200_000), ("credit", 36_000)]
+    )
+    async def test_a_debt_can_be_paid_without_a_message(self, upgraded, grocery, name, due):
+        order_id = grocery.facts["order_ids"][name]
+        customer_id = (await grocery.read(f"/orders/{order_id}"))["customer_id"]
+
+        receipt = {"method": "cash", "amount": due}
+        await grocery.call("POST", f"/customers/{customer_id}/record-payment", receipt)
+
+        order = await read_order(grocery.read, order_id)
+        assert (order["amount_paid"], order["amount_due"]) == (order["total"], 0)
+        assert await grocery.get(f"/receivables?customer_id={customer_id}") == []
+        await grocery.settled()
+        assert upgraded.servers.waha.texts(GROCERY_CHATS["credit"]) == []
+
+    async def test_the_private_contact_stays_private(self, upgraded, grocery):
+        chat = GROCERY_CHATS["private"]
+
+        await grocery.receives(grocery.hooks.message("jadi pinjam uang?", chat=chat))
+        await grocery.settled()
+
+        assert [each["name"] for each in await grocery.get("/customers?ai_mode=private")] == [
+            "Adik"
+        ]
+        assert await grocery.value("SELECT count(*) FROM messages WHERE body ~ 'pinjam'") == 0
+        assert upgraded.servers.waha.texts(chat) == []
+
+
+async def explained_tools(upgraded):
+    """Ask why each reply was given, and return the tools that the explanations name."""
+    tea = upgraded.of("teh-sore")
+    await tea.settled()
+    tools = set()
+    for shop in (upgraded.shop, tea):
+        for chat in await shop.get("/conversations"):
+            path = f"/conversations/{chat['id']}/messages"
+            replies = [each for each in await shop.get(path) if each["by"] == "ai"]
+            for reply in replies:
+                trace = await shop.read(f"{path}/{reply['id']}/why")
+                tools |= {step["name"] for step in trace["steps"]}
+    return tools
 
 
 async def check_that_the_recap_sells(upgraded, chat, total):
