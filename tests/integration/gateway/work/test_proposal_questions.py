@@ -17,6 +17,7 @@ from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import audit_books
 from tests.support.gateway.orders import OrdersApi
+from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.proposals import PAGE, rp
 from tests.support.gateway.proposals import sale as sale
 
@@ -73,6 +74,20 @@ async def test_an_unsure_payment_is_a_question_with_two_equal_answers(sale, basi
     true = await sale.payment(order, 300_000, "bank_transfer", basis=basis)
     assert await press(sale, true, "Yes, it has come: Bank transfer") == "done"
     assert await sale.books() == [(300_000, 300_000)]
+
+
+async def test_a_question_shows_the_bank_line_that_fits_and_her_yes_explains_it(sale, work):
+    order = await sale.tab(300_000)
+    question = await sale.payment(order, 120_000, "bank_transfer", basis=PaymentBasis.ANSWERED)
+    line = {"id": "1", "account_number": ACCOUNT["number"], "booked_at": sale.paid_at.isoformat()}
+    line |= {"amount": {"amount": 120_000, "currency": "IDR"}, "text": "TRSF <b>BUDI</b>"}
+    await work.must("POST", "/bank-lines", {"lines": [line]})
+    _, agent = await console_member(work.db, work.shop, "agent")
+
+    assert "TRSF &lt;b&gt;BUDI" in (await sale.http.get(PAGE, headers=sale.owner)).text
+    assert "TRSF" not in (await sale.http.get(PAGE, headers=agent)).text
+    await sale.tap(question)
+    assert await sale.stored("bank_lines", "is_explained") == [True]
 
 
 async def test_a_program_meets_questions_only_if_it_asks_for_them(sale, work):

@@ -4,6 +4,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Final
 
+from commerce_agent.application.services.bank_links.candidates import find_lines_for_proposal
 from commerce_agent.application.services.conversations.recorded_proposals import (
     find_in_books,
     in_recording_order,
@@ -17,6 +18,7 @@ from commerce_agent.application.services.proposals.orders import (
 from commerce_agent.application.services.proposals.payments import review_payment
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import (
     ProposalOutdated,
@@ -80,6 +82,15 @@ class ProposalReviews:
                 case _:
                     reviews.append(review)
         return reviews
+
+    async def fitting_line(self, review: ProposalReview) -> BankLine | None:
+        """Return the bank line that is most likely a proposed payment's money."""
+        proposal = review.proposal
+        if not isinstance(proposal.content, ProposedPayment) or review.total is None:
+            return None
+        async with self.uow(proposal.tenant_id) as uow:
+            lines = await find_lines_for_proposal(uow, proposal.id, review.total.amount)
+        return lines[0] if lines else None
 
     async def _review_order(
         self, review: ProposalReview, proposed: ProposedOrder

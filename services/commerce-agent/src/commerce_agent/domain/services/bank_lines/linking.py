@@ -68,6 +68,22 @@ def certain_links(
             yield line, entry
 
 
+def as_line(amount: int, reported_at: datetime, tenant: Tenant, *, text: str = "") -> BankLine:
+    """Describe money that a proof or a chat reports as a line, which is ranked but never stored."""
+    return BankLine(
+        tenant_id=tenant.id,
+        account_id=new_id(),
+        amount=Decimal(amount),
+        currency=tenant.currency,
+        text=text,
+        day=None,
+        paid_at=reported_at,
+        not_before=reported_at,
+        sources=(),
+        created_at=reported_at,
+    )
+
+
 def is_same_transfer(
     amount: int,
     *,
@@ -80,18 +96,7 @@ def is_same_transfer(
 
     The report, such as a proof, is ranked as a line would be. It could also pay her ``debts``.
     """
-    report = BankLine(
-        tenant_id=tenant.id,
-        account_id=new_id(),
-        amount=Decimal(amount),
-        currency=tenant.currency,
-        text=_SAME_PAYER,
-        day=None,
-        paid_at=reported_at,
-        not_before=reported_at,
-        sources=(),
-        created_at=reported_at,
-    )
+    report = as_line(amount, reported_at, tenant, text=_SAME_PAYER)
     entry = RecordedEntry(
         ids=(new_id(),),
         kind=LinkKind.RECEIPT,

@@ -2,13 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from decimal import Decimal
 
 from commerce_agent.domain.entities.bank_line import BankLine, LinkKind
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposedPayment
-from commerce_agent.domain.entities.proposals.proposal import SAME_OCCASION, Proposal
+from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.bank_lines.candidates import (
     Candidate,
@@ -16,7 +15,8 @@ from commerce_agent.domain.services.bank_lines.candidates import (
     rough_fits,
     to_candidate,
 )
-from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
+from commerce_agent.domain.services.bank_lines.linking import as_line
+from commerce_agent.domain.services.bank_lines.matching import A_DAY, RecordedEntry
 from commerce_agent.domain.services.bank_lines.ranking import certain_candidate, rank
 
 
@@ -31,7 +31,10 @@ class SameMoney:
 
 def find_same_money(proposal: Proposal, receipts: Sequence[Payment], tenant: Tenant) -> SameMoney:
     """Search one customer's receipts, whichever orders they paid."""
-    line = _as_line(proposal, tenant)
+    proposed = proposal.content
+    assert isinstance(proposed, ProposedPayment)
+    amount = proposed.amount.amount if proposed.amount else 0  # an unknown amount fits nothing
+    line = as_line(amount, proposed.paid_at, tenant)
     by_id = {receipt.id: receipt for receipt in receipts}
     entries = [_as_entry(receipt, proposal) for receipt in receipts]
     candidates = list(_candidates(line, entries))
@@ -110,24 +113,8 @@ def _candidates(line: BankLine, entries: Sequence[RecordedEntry]) -> Iterator[Ca
             yield candidate
     # Unlike a bank, staff may enter a part of the money, or several payments as one.
     for entry in entries:
-        if entry.at >= line.paid_at - SAME_OCCASION or entry.recorded_at >= line.paid_at:
+        if entry.at >= line.paid_at - A_DAY or entry.recorded_at >= line.paid_at:
             yield Candidate.of_entries(line, [entry])
-
-
-def _as_line(proposal: Proposal, tenant: Tenant) -> BankLine:
-    """Describe the money as a line that is never stored. An unknown amount fits nothing."""
-    proposed = proposal.content
-    assert isinstance(proposed, ProposedPayment)
-    return BankLine(
-        tenant_id=tenant.id,
-        account_id=proposal.conversation_id,
-        amount=Decimal(proposed.amount.amount if proposed.amount else 0),
-        currency=tenant.currency,
-        day=None,
-        paid_at=proposed.paid_at,
-        sources=(),
-        created_at=proposal.created_at,
-    )
 
 
 def _as_entry(receipt: Payment, proposal: Proposal) -> RecordedEntry:

@@ -6,6 +6,7 @@ from datetime import timedelta
 from typing import Final
 
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
+from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import AmountUnknown, ProposalWaits
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -14,7 +15,7 @@ from gateway.application.services.conversations.proposal_rights import (
     require_may_accept,
     require_may_decide,
 )
-from gateway.domain.entities.api_key import Caller
+from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.console.delivery.warnings import warning_texts
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.view import View
@@ -58,6 +59,8 @@ class ProposalCard:
     buttons: Sequence[AcceptButton]
     """Those that can be used now, and that the member has the rights for."""
     may_decide: bool
+    bank_line: BankLine | None
+    """The line that fits a payment, if the member may see the bank's lines."""
 
     @property
     def obstacle(self) -> str:
@@ -94,12 +97,14 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
     )
     quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
     accounts = await account_names(view)
+    sees_bank = view.caller.may(Scope.PAYMENTS_RECORD)
     return [
         ProposalCard(
             review=review,
             quotes=[quotes[each] for each in review.proposal.quoted_ids if each in quotes],
             buttons=_allowed(view.caller, _buttons(review, reviews, accounts)),
             may_decide=_passes(require_may_decide, view.caller, review.proposal),
+            bank_line=await view.proposals.reviews.fitting_line(review) if sees_bank else None,
         )
         for review in reviews
     ]
