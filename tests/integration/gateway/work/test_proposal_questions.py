@@ -130,17 +130,17 @@ async def test_one_tap_enters_money_for_no_order_as_a_paid_old_debt(sale):
 
 
 @pytest.mark.parametrize(
-    ("note", "use", "books"),
+    ("is_old", "use", "books"),
     [
-        ("", None, [(90_000, 90_000)]),
-        ("", "orders_and_old_debt", [(90_000, 90_000), (40_000, 40_000)]),
-        ("brownies", None, [(90_000, 0), (130_000, 130_000)]),
-        ("brownies", "orders", [(90_000, 90_000)]),
+        (False, None, [(90_000, 90_000)]),
+        (False, "orders_and_old_debt", [(90_000, 90_000), (40_000, 40_000)]),
+        (True, None, [(90_000, 0), (130_000, 130_000)]),
+        (True, "orders", [(90_000, 90_000)]),
     ],
 )
-async def test_she_chooses_what_money_for_no_order_pays(sale, note, use, books):
+async def test_she_chooses_what_money_for_no_order_pays(sale, is_old, use, books):
     await sale.tab(90_000)
-    payment = await sale.payment(None, 130_000, note=note)
+    payment = await sale.payment(None, 130_000, note="brownies", is_outside_books=is_old)
     assert "What is it for?" in await sale.page()
 
     assert await sale.tap(payment, **{"use": use} if use else {}) == "done"

@@ -110,6 +110,8 @@ class ProposedPayment:
     basis: PaymentBasis = PaymentBasis.STAFF
     note: str = ""
     """What the chat says it is for, if that is no known order."""
+    is_outside_books: bool = False
+    """True if it is for something that the books lack, rather than for the customer's debts."""
     is_called_off: bool = False
     """True if only the customer has taken it back. Staff are asked."""
 

@@ -166,7 +166,7 @@ class Proposal(Aggregate):
         return Proposal.create(
             tenant_id=self.tenant_id,
             conversation_id=self.conversation_id,
-            content=replace(self.content, order_id=None),
+            content=replace(self.content, order_id=None, is_outside_books=True),
             quoted_ids=self.quoted_ids,
             at=at,
         )

@@ -100,7 +100,8 @@ def follow_order(
 
     goods = ", ".join(line.name for line in sale.lines)[: limits.LINE_NOTE]
     amount = content.amount or _rest(sale, ended, current)
-    return successor(payment, replace(content, order_id=None, amount=amount, note=goods), at=at)
+    stray = replace(content, order_id=None, amount=amount, note=goods, is_outside_books=True)
+    return successor(payment, stray, at=at)
 
 
 def _rest(sale: ProposedOrder, ended: Proposal, current: Sequence[Proposal]) -> Money | None:

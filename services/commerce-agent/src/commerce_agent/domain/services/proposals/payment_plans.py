@@ -43,7 +43,7 @@ def amount_to_book(
         return proposed.amount
     if named is not None:
         return named.outstanding
-    return outstanding_of(debts) if debts and not proposed.note else None
+    return outstanding_of(debts) if debts and not proposed.is_outside_books else None
 
 
 def plan_payment(
@@ -59,7 +59,7 @@ def plan_payment(
     plans = _plans_for(orders, amount, proposed.method)
     if named is not None:
         return plans
-    return [old_debt, *plans] if proposed.note else [*plans, old_debt]
+    return [old_debt, *plans] if proposed.is_outside_books else [*plans, old_debt]
 
 
 def _orders_to_pay(

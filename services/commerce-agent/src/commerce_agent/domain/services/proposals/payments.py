@@ -84,6 +84,7 @@ def with_details_of(old: ProposedPayment, new: ProposedPayment) -> ProposedPayme
         amount=new.amount or old.amount,
         method=new.method or old.method,
         note=new.note or old.note,
+        is_outside_books=new.is_outside_books or old.is_outside_books,
         paid_before=old.paid_before,
     )
 

@@ -68,6 +68,7 @@ class PaymentArguments(ToolArguments):
     note: Annotated[
         str, Field(max_length=limits.LINE_NOTE, description="Without an order: what it is for")
     ] = ""
+    old_debt: Annotated[bool, Field(description="It is for something that <books> lacks")] = False
     amount: Annotated[Amount, Field(description="If the chat or a receipt names it")] = None
     method: Literal["cash", "bank_transfer", "qris"] | None = None
     replaces: Annotated[str | None, Field(description="An open payment's id in <books>")] = None

@@ -157,6 +157,7 @@ class Resolver:
             paid_before=order.amount_paid if is_recorded else Money(0, self.context.currency),
             basis=PaymentBasis.STAFF if given.confirmed else PaymentBasis.ANSWERED,
             note="" if order else given.note.strip(),
+            is_outside_books=order is None and (given.old_debt or bool(given.order)),
         )
         earlier = self._same_payment(given, reported, quoted)
         known = [order.outstanding] if is_recorded else []

@@ -97,7 +97,7 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
     )
     quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
     accounts = await account_names(view)
-    sees_bank = view.caller.may(Scope.PAYMENTS_RECORD)
+    sees_bank = view.caller.may(Scope.BANK_READ)
     return [
         ProposalCard(
             review=review,
