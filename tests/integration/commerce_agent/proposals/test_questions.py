@@ -2,12 +2,17 @@
 
 import random
 import time
+from functools import partial
 
 import pytest
 
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payments.booking import book_receipts
+from commerce_agent.application.services.proposals.orders import new_order
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
+from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
 from tests.support.commerce.agent import ask
 from tests.support.commerce.agent import gateways as gateways
@@ -68,6 +73,18 @@ async def test_her_reaction_answers_a_claim_and_confirms_nothing(chat):
     [payment] = await chat.proposals()
     assert payment.content.basis == "answered"
     assert await chat.quotes(payment) == ["sudah tf 50rb", "👍"]
+
+
+async def test_one_message_can_confirm_two_questions(chat):
+    await chat.says("tf 50rb buat brownies", "tf 50rb lagi buat bolu")
+    claims = [{"messages": [number], "amount": 50000, "confirmed": False} for number in (1, 2)]
+    await chat.read(proposes(payments=claims))
+    await chat.says("> dua-duanya masuk")
+    await chat.read(proposes(payments=[{"messages": [2, 3]}, {"messages": [1, 3]}]))
+
+    payments = await chat.proposals()
+    assert [payment.content.basis for payment in payments] == ["staff"] * 2
+    assert [len(payment.quoted_ids) for payment in payments] == [2, 2]
 
 
 async def test_her_denial_withdraws_a_question(chat):
@@ -235,3 +252,30 @@ async def test_the_model_says_where_credit_stands(chat, source, is_hers):
 
     [proposal] = await chat.proposals()
     assert (proposal.content.on_credit, proposal.content.claimed is None) == (is_hers, is_hers)
+
+
+async def test_a_reading_proposes_the_hand_over_of_a_recorded_sale(chat):
+    env = chat.env
+    await chat.says("kopi aren 2", "> ok total 50rb")
+    await chat.read(proposes(orders=[ORDER]))
+    [proposal] = await chat.proposals()
+    await chat.decide(proposal, ProposalStatus.ACCEPTED)
+    customer_id = (await env.conversation())["customer_id"]
+    order = await StaffOrderService(partial(SqlUnitOfWork, env.work.database)).place(
+        env.tenant,
+        new_order(proposal.content, customer_id, actor="Ibu"),
+        actor="Ibu",
+        order_id=OrderId(proposal.id),
+        expected_total=50000,
+        notify=False,
+        warnings=[],
+    )
+
+    await chat.says("kopinya enak")
+    await chat.read(proposes(handed_over=[{"id": order.number, "messages": [3]}]))
+    assert '"handed_over":"not yet"' in chat.books
+    await chat.says("> makasih")
+    await chat.read(proposes())
+
+    assert '"handed_over":"proposed already"' in chat.books
+    assert await env.count("orders", "fulfilment_status = 'unfulfilled'") == 1

@@ -161,7 +161,7 @@ def test_a_term_that_only_the_customer_claims_is_a_question(chat, terms):
         ("abon 2 berapa | > 45rb aja | ok 45rb, jadi", at_price(45_000)),
         ("> sisa abon 5rb aja | mau 5", at_price(5000)),
         ("abon 2, 45rb ya | > boleh | ~sudah tf 90rb", at_price(45_000)),
-        ("> abon ready | 2 ya, 57rb", at_price(57_000)),
+        ("> abon ready | 2 ya, 57rb kan", at_price(57_000)),
         ("abon 2 | > ok | jadi 124rb ya", {"stated_total": rp(124_000)}),
         ("abon 2 | > ok, bonus kerupuk ya | makasih", WITH_GIFT),
         ("abon 2, kerupuk gratis ya | > boleh", WITH_GIFT),

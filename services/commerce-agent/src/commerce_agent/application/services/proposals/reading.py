@@ -22,6 +22,7 @@ from commerce_agent.application.services.model_health.outage import (
     record_outage,
     suspect_model,
 )
+from commerce_agent.application.services.orders.hand_overs import propose_hand_over
 from commerce_agent.application.services.proposals.recaps import (
     has_newer_recap,
     is_of_recap,
@@ -85,7 +86,7 @@ class _ChatVersion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReadingService:
-    """Handles ``conversation.reading``. It sends nothing, and changes no order or payment."""
+    """Handles ``conversation.reading``. It sends nothing, and books no sale or payment."""
 
     uow: UnitOfWorkFactory
     announcements: ChangeNotifier
@@ -299,9 +300,13 @@ async def _renew(
             proposal.close(ProposalStatus.WITHDRAWN, at=chat.turn.now)
     conversation.finish_reading()
 
-    for order in reading.cancelled if reading else ():
+    if reading is None:
+        return
+    for order_id, line in sorted(reading.handed_over.items()):
+        await propose_hand_over(uow, order_id, message_id=line.id, at=line.at)
+    for order in reading.cancelled:
         await _report_cancellation(uow, order)
-    if reading is not None and reading.needs_no_reply and conversation.owner is not Owner.AI:
+    if reading.needs_no_reply and conversation.owner is not Owner.AI:
         await uow.messages.settle(conversation.id, MessageResolution.NOTHING_TO_ANSWER)
         await settle_waiting(uow, conversation)
 

@@ -78,6 +78,7 @@ def is_same_money(
 
 def with_details_of(old: ProposedPayment, new: ProposedPayment) -> ProposedPayment:
     """Fill in what a later message about the same money does not repeat."""
+    has_same_order = new.order_id in (None, old.order_id)
     return replace(
         new,
         order_id=new.order_id or old.order_id,
@@ -85,7 +86,7 @@ def with_details_of(old: ProposedPayment, new: ProposedPayment) -> ProposedPayme
         method=new.method or old.method,
         note=new.note or old.note,
         is_outside_books=new.is_outside_books or old.is_outside_books,
-        paid_before=old.paid_before,
+        paid_before=old.paid_before if has_same_order else new.paid_before,
     )
 
 

@@ -73,7 +73,8 @@ _STARTERS = "|".join(sorted((*_UNITS, *_TENS, *_WHOLE, *_HALVES), key=len, rever
 _FOLLOWERS = "|".join(sorted((*_SCALES, *_MULTIPLIERS, _TEEN), key=len, reverse=True))
 _TOKEN = re.compile(
     rf"(?<!\d)(?<!\d[.,'])(?P<literal>{_LITERAL})"
-    rf"|(?<![a-z])(?P<word>{_STARTERS}|{_FOLLOWERS})(?:-?an)?(?![a-z0-9])",
+    # the tag in "57rb kan" is not "k" with the suffix of "50k-an"
+    rf"|(?<![a-z])(?!(?<!\d)kan\b)(?P<word>{_STARTERS}|{_FOLLOWERS})(?:-?an)?(?![a-z0-9])",
     re.IGNORECASE,
 )
 _SCALE_AFTER = re.compile(rf" ?({'|'.join(_SCALES)})(?![a-z])", re.IGNORECASE | re.ASCII)

@@ -72,9 +72,7 @@ class PaymentArguments(ToolArguments):
     amount: Annotated[Amount, Field(description="If the chat or a receipt names it")] = None
     method: Literal["cash", "bank_transfer", "qris"] | None = None
     replaces: Annotated[str | None, Field(description="An open payment's id in <books>")] = None
-    another: Annotated[bool, Field(description="More money, after a like payment in <books>")] = (
-        False
-    )
+    another: Annotated[bool, Field(description="Further money, after a payment in <books>")] = False
 
 
 class EntryArguments(ToolArguments):

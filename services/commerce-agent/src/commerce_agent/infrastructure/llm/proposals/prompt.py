@@ -57,8 +57,9 @@ lower the sum, give goods_total too. Never make up an amount to fit their total.
 answer to that. Leave out the customer's closing thanks. Messages marked "earlier" explain later \
 ones, but what was over in them stays out.
 6. Repeat nothing that <books> has, even if dismissed. If an open proposal or an unpaid order has \
-changed, was handed over while open, or staff have answered what it `asks`, give all of it again \
-with replaces. Withdraw what the chat has called off, and an open payment that staff deny.
+changed, or staff have answered what it `asks`, give all of it again with replaces. Do so too when \
+the customer gets the goods of an open order; for a recorded one, only list it in handed_over. \
+Withdraw what the chat has called off, and an open payment that staff deny.
 7. If no products are listed below, search for all in one call. Give toppings and the like as \
 options, without a search. Give an item by `name` only if the shop does not list it.
 8. Leave out what the chat does not say. Count "tomorrow" from the day of its message.
@@ -144,7 +145,8 @@ def _books(chat: ChatToRead) -> Iterator[str]:
     }
     start = chat.transcript[0].at if chat.transcript else chat.turn.now
     for order in reversed(chat.orders):
-        if order.created_at >= start or order.customer_due.amount or order is chat.orders[0]:
+        is_open = order.customer_due.amount or order.awaits_hand_over
+        if order.created_at >= start or is_open or order is chat.orders[0]:
             entries[order.id] = entries.get(order.id, {}) | _recorded(chat, order)
     for key, entry in entries.items():
         given = {name: value for name, value in entry.items() if value}
@@ -216,8 +218,16 @@ def _recorded(chat: ChatToRead, order: Order) -> dict[str, Any]:
         "total": _money(chat, order.total),
         "paid": _money(chat, order.amount_paid),
         "owes": order.customer_due.amount and _money(chat, order.customer_due),
-        "handed_over": order.fulfilment_status is FulfilmentStatus.DELIVERED,
+        "handed_over": _hand_over(order),
     }
+
+
+def _hand_over(order: Order) -> bool | str:
+    if order.fulfilment_status is FulfilmentStatus.DELIVERED:
+        return True
+    if order.is_hand_over_proposed:
+        return "proposed already"
+    return order.awaits_hand_over and "not yet"
 
 
 def _time(chat: ChatToRead, at: datetime) -> str:

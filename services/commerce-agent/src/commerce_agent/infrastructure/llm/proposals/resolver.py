@@ -148,19 +148,19 @@ class Resolver:
         require_current(quoted[-1:])
 
         order = self._paid_order(given.order)
-        is_recorded = isinstance(order, Order)
+        recorded = order if isinstance(order, Order) else None
         reported = ProposedPayment(
             order_id=OrderId(order.id) if order else None,
             amount=to_money(self.context, given.amount or None),
             method=ManualMethod(given.method) if given.method else None,
             paid_at=quoted[-1].at,
-            paid_before=order.amount_paid if is_recorded else Money(0, self.context.currency),
+            paid_before=recorded.amount_paid if recorded else Money(0, self.context.currency),
             basis=PaymentBasis.STAFF if given.confirmed else PaymentBasis.ANSWERED,
             note="" if order else given.note.strip(),
             is_outside_books=order is None and (given.old_debt or bool(given.order)),
         )
         earlier = self._same_payment(given, reported, quoted)
-        known = [order.outstanding] if is_recorded else []
+        known = [recorded.outstanding] if recorded else []
         if earlier is not None:
             assert isinstance(earlier.content, ProposedPayment)
             reported = with_details_of(earlier.content, reported)
@@ -195,17 +195,20 @@ class Resolver:
         chat = self.chat
         ids = book_ids(chat)
         payments = [
-            proposal for proposal in chat.proposals if isinstance(proposal.content, ProposedPayment)
+            proposal
+            for proposal in chat.proposals
+            if isinstance(proposal.content, ProposedPayment) and proposal.id not in self._withdrawn
         ]
         same = [payment for payment in payments if ids[payment.id] == given.replaces] or [
             payment
             for payment in payments
-            if payment.id not in self._withdrawn
-            and is_same_money(reported, quoted, payment, chat.transcript, is_another=given.another)
+            if is_same_money(reported, quoted, payment, chat.transcript, is_another=given.another)
         ]
-        # One message may confirm two payments: each then takes the open one that shares most.
-        same.sort(key=lambda payment: -sum(line.id in payment.quoted_ids for line in quoted))
-        for payment in same:
+
+        def closeness(payment: Proposal) -> tuple[int, bool]:
+            return sum(line.id in payment.quoted_ids for line in quoted), payment.is_open
+
+        for payment in sorted(same, key=closeness, reverse=True):
             has_news = any(line.written_at > payment.created_at for line in quoted)
             if payment.is_open and has_news:
                 return payment
