@@ -81,7 +81,8 @@ def _estimate(order: ProposedOrder, variants: Mapping[VariantId, Variant]) -> in
     goods = 0
     for line in order.lines:
         variant = variants.get(line.variant_id) if line.variant_id else None
-        price = line.agreed_price or (variant and offer(variant, None, line.quantity).price)
+        listed = offer(variant, None, line.quantity).price if variant else None
+        price = line.agreed_price or listed
         if price is None:
             return 0
         goods += price.amount * line.quantity
