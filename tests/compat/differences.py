@@ -10,22 +10,170 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True, kw_only=True)
 class Difference:
-    """An intended difference. It has either ``corrects`` or ``restored_by``."""
+    """An intended difference. It has one of ``corrects``, ``restored_by`` and ``released_in``."""
 
     release: str
     case: str
-    """A key in ``frozen/results/<release>.json``, or a scenario's ``file: title``."""
+    """A key in the release's ``frozen/results``, or a scenario's ``file: title``."""
     now: object
     """What the program sees today, or the list of a scenario's unmet expectations."""
     corrects: str = ""
     """Why the release's result was wrong."""
     restored_by: Mapping[str, str] = field(default_factory=dict)
     """The settings under which the release's result returns."""
+    released_in: str = ""
+    """The recorded release that made this change unchecked. Undoing it would break its programs."""
 
 
+_YES_IGNORED = "A customer's yes placed no order."
 _STUCK_WITH_STAFF = "A chat stayed with staff, unanswered, after its model worked again."
 
 DIFFERENCES = (
+    *(
+        Difference(
+            release=release,
+            case="bank_lines: recorded for one customer, and sent by another who owes it",
+            now={"links": [], "orders": [[154_000, True]], "entries": ["receipt"]},
+            corrects="One customer's transfer vouched for another's payment.",
+        )
+        for release in ("0.5.0", "0.6.0")
+    ),
+    *(
+        Difference(
+            release=release,
+            case="payments: the books after that fee",
+            now={"expenses": 27_000, "total": 147_000},
+            corrects="Booked shipping that a courier kept counted twice as an expense.",
+        )
+        for release in ("0.5.0", "0.6.0")
+    ),
+    Difference(
+        release="0.6.0",
+        case="proposed_payments: only the customer says so",
+        now=[None, None, ["confirmed", 72_000, 0, 72_000]],
+        corrects="Money that only the customer had claimed was proposed as received.",
+    ),
+    Difference(
+        release="0.6.0",
+        case="bank_lines: a little short",
+        now={"links": [], "orders": [[82_000, False]], "entries": []},
+        corrects="A transfer that was a little short had lost the suggestion that 0.5.0 gave.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="requests: over 100,000 units",
+        now=[422, "bad_quantity"],
+        released_in="0.6.0",
+    ),
+    Difference(
+        release="0.5.0",
+        case="requests: a message of a million values",
+        now=[413, "content_too_large"],
+        corrects="The gateway parsed a body of any number of values before it refused it.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="requests: a running submission can be repeated",
+        now=True,
+        corrects="A program that repeated a submission got an error, and not its job.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="requests: a pause of 130 seconds takes under 200",
+        now=True,
+        corrects="A job waited several times as long as its provider had asked.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="bank_lines: round, and recorded for two days earlier",
+        now={"links": [], "orders": [], "entries": ["receipt"]},
+        corrects="A round amount linked a receipt to an unrelated line of the same week.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="bank_lines: a statement with directions in words",
+        now=[-52_500, 33_000],
+        corrects="Money that went out was stored as money in.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="payments: one transfer for two orders",
+        now=[["first", 28_000], ["second", 46_000]],
+        corrects="The timeline showed the second order's money on the first.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="payments: a payment of more than the courier holds",
+        now=[422, "payout_too_high"],
+        corrects="What the courier had already paid out counted twice.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="chats: a yes with another way to pay",
+        now=["cod"],
+        corrects=_YES_IGNORED,
+    ),
+    Difference(
+        release="0.5.0",
+        case="chats: orders after a reaction to the recap",
+        now=1,
+        corrects=_YES_IGNORED,
+    ),
+    Difference(
+        release="0.5.0",
+        case="chats: orders after a yes that quotes the recap, after staff",
+        now=0,
+        corrects="An order was placed on terms that staff may have changed since the recap.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="chats: state after a village of the home city",
+        now="checkout",
+        corrects="A customer who had named her village was asked where it is.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="chats: a loop",
+        now={"owner": "person", "owner_reason": "handed over: too_many_replies"},
+        corrects="The AI went on answering a machine that repeated one sentence.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="tools: more than is in stock",
+        now=[],
+        corrects="A basket showed goods that the shop did not have.",
+    ),
+    Difference(release="0.5.0", case="tools: strict", now=["False"], released_in="0.6.0"),
+    Difference(
+        release="0.5.0",
+        case="tools: a repeated option",
+        now=[[1, 18_000]],
+        corrects="An option that was ordered twice was sold once.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="tools: a custom tool's number as text",
+        now=[{"guests": 4}],
+        corrects="A call was refused for the quotes around a number.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="logged_out: agreed, but not ordered",
+        now={"needs_person": True},
+        corrects="Nobody was told of a customer who had said yes and had no order.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="logged_out: an order of a chat",
+        now="confirmed",
+        corrects="An order expired while its customer's proof could not arrive.",
+    ),
+    Difference(
+        release="0.5.0",
+        case="logged_out: senders of failed messages",
+        now=["staff"],
+        corrects="A customer never heard that her payment had arrived.",
+    ),
     Difference(
         release="0.5.0",
         case="outage: reasons of hand-overs",

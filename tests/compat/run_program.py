@@ -1,15 +1,18 @@
-"""Run the frozen program against ``ai-platform up``, with a fake model and a fake WAHA.
+"""Run the frozen programs against ``ai-platform up``, with a fake model, WAHA and courier.
 
     python -m tests.compat.run_program <results file> [<part> ...]
 
-records what it sees. To record an earlier release, run this in a checkout of that release.
+records what they see. To record an earlier release, run this in a checkout of that release.
 """
 
 import asyncio
 import json
 import sys
-from collections.abc import Iterable, Mapping
+import time
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from contextlib import AsyncExitStack
+from datetime import timedelta
+from functools import partial
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -18,16 +21,20 @@ import httpx2
 
 from ai_platform.embedded.data_dir import DataDir
 from shared.persistence.connect import connect
-from tests.compat.frozen.program import PARTS
-from tests.support.fakes.fake_llm import FakeLlm, Fault, Say
+from tests.compat.frozen import program, program_0_6
+from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM, FakeBiteship
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Say
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.receiver import Receiver, verified
-from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, Webhooks
+from tests.support.servers.database_clock import set_clock
 from tests.support.servers.stack import LONG_LEASES, QUICK
 from tests.support.servers.up import NO_DELAYS, Up, ai_platform
 from tests.support.waiting import until
 from tests.upgrade.release import server_folder
 
+PARTS = program.PARTS | program_0_6.PARTS
+_PHONE = CUSTOMER.removesuffix("@c.us")
 _ENVIRONMENT = QUICK | LONG_LEASES | NO_DELAYS | {"OUTBOUND_ALLOW_HOSTS": "127.0.0.1"}
 _IS_DELIVERED = """
     SELECT NOT EXISTS (SELECT FROM webhook_endpoints p JOIN domain_events e USING (tenant_id)
@@ -35,13 +42,46 @@ _IS_DELIVERED = """
        AND NOT EXISTS (SELECT FROM webhook_deliveries WHERE tenant_id = $1 AND state = 'pending')
     """
 _IS_SENT = "SELECT bool_and(state = 'sent') FROM sends WHERE tenant_id = $1"
+_IS_IDLE = """
+    SELECT NOT EXISTS (SELECT FROM queue_messages WHERE tenant_id = $1 AND kind <> 'send' AND (
+        lease_id IS NOT NULL OR available_at < platform_now() + interval '1 second'))
+    """
+"""A send stays due for as long as its number is logged out."""
+_READING_TASK = """tenant_id = $1 AND kind = 'conversation.reading' AND key = (
+    SELECT CAST(id AS text) FROM conversations WHERE tenant_id = $1 AND address = $2)"""
+_READ_NOW = f"UPDATE queue_messages SET available_at = platform_now() WHERE {_READING_TASK}"
+_IS_READ = f"SELECT NOT EXISTS (SELECT FROM queue_messages WHERE {_READING_TASK})"
+_MAX_PARTS_AT_ONCE = 4
+"""More would use up the gateway's database connections."""
+_CLOCK_SHIFTS = (timedelta(minutes=20), timedelta(minutes=40), timedelta(hours=3))
+"""Several, because it takes more than one failed check to find an outage."""
+
+
+class Schedule:
+    """Lets a few parts run at once, and moves the clock when each has ended or waits for that."""
+
+    def __init__(self, up: Up, parts: int) -> None:
+        self.slots = asyncio.Semaphore(_MAX_PARTS_AT_ONCE)
+        self._url = DataDir(up.data_dir).running().database_migration_url
+        self._all_parts = asyncio.Barrier(parts)
+
+    async def move_clock(self, shift: timedelta) -> None:
+        if await self._all_parts.wait() == 0:
+            database = await connect(self._url)
+            await set_clock(database, shift=shift)
+            await database.close()
+        await self._all_parts.wait()
 
 
 class Shop:
-    """A new shop with a key, a number, a webhook endpoint and one customer's phone."""
+    """A new shop with a key, a number, a webhook endpoint and its customers' phones."""
 
-    def __init__(self, up: Up, slug: str) -> None:
+    until = staticmethod(until)
+
+    def __init__(self, up: Up, slug: str, schedule: Schedule) -> None:
         self._up = up
+        self._schedule = schedule
+        self._has_time_passed = False
         self._slug = slug
 
     async def open(self, stack: AsyncExitStack) -> None:
@@ -50,19 +90,21 @@ class Shop:
         self._waha = await stack.enter_async_context(FakeWaha())
         self._llm = await stack.enter_async_context(FakeLlm())
         self._receiver = await stack.enter_async_context(Receiver())
+        self._tool = await stack.enter_async_context(Receiver())
+        self.tool_url = self._tool.url
         self._database = await connect(DataDir(self._up.data_dir).running().database_migration_url)
         stack.push_async_callback(self._database.close)
 
         self._use_new_key("--platform")
         tenant = await self.post("/v1/crm/tenants", {"slug": self._slug, "name": "Toko Sari"})
-        self._id = tenant["id"]
+        self.id = tenant["id"]
         self._use_new_key("--tenant", self._slug, "--scope", "*")
         await self.call("PUT", "/selling", {"quiet_hours": {"begins": "00:00", "ends": "00:00"}})
         number = {"kind": "waha", "name": "main", "session": self._slug}
         server = {"base_url": self._waha.url, "api_key": self._waha.api_key}
         self._channel = await self.post("/channels", number | server)
         self._hooks = Webhooks(session=self._slug, secret=self._channel["webhook_secret"])
-        endpoint = {"url": self._receiver.url, "events": ["conversation.*", "job.*", "order.*"]}
+        endpoint = {"url": self._receiver.url, "events": ["*"]}
         self._secret = (await self.post("/v1/crm/webhook-endpoints", endpoint))["secret"]
 
     def _use_new_key(self, *options: str) -> None:
@@ -97,25 +139,127 @@ class Shop:
         await self.post("/v1/llm-configs", model | server)
         await self.call("PATCH", "", {"llm_config_name": "own"})
 
-    def model_says(self, text: str) -> None:
-        self._llm.rule = lambda _: Say(text)
+    async def connect_couriers(self) -> None:
+        account = {"api_key": KEY, "couriers": ["jne"], "origin_postal_code": "40111"}
+        await self.call("PUT", "/courier-account", account | PICK_UP_FROM)
 
-    def model_fails(self, status: int) -> None:
-        self._llm.rule = lambda _: Fault(status)
+    def model_says(self, text: str, *, after_seconds: float = 0) -> None:
+        self._llm.rule = lambda _: Say(text, delay=after_seconds)
 
-    async def customer_writes(self, text: str) -> None:
-        """Receive a message, and wait until its whole reply is sent."""
-        before = len(self._waha.texts(CUSTOMER))
-        webhook = self._hooks.message(text)
+    def model_calls(self, *calls: tuple[str, Any]) -> None:
+        """Let the model make these calls, one in each of its next completions."""
+        self._llm.script(*map(CallTools, calls))
+
+    def model_calls_if_offered(self, name: str, arguments: Mapping[str, Any]) -> None:
+        otherwise = self._llm.rule
+        call = CallTools((name, arguments))
+        self._llm.rule = lambda request: call if name in request.tool_names else otherwise(request)
+
+    def model_fails(self, status: int, *, retry_after: int | None = None) -> None:
+        headers = {"Retry-After": str(retry_after)} if retry_after else {}
+        self._llm.rule = lambda _: Fault(status, headers)
+
+    def checking_model_says(self, verdict: str) -> None:
+        self._llm.verdicts(verdict)
+
+    async def model_is_asked(self) -> None:
+        await until(lambda: self._llm.requests)
+
+    def offered_tools(self) -> list[dict[str, Any]]:
+        return self._llm.requests[0].body["tools"]
+
+    def tool_calls(self) -> list[dict[str, Any]]:
+        """Return the requests that arrived at ``tool_url``."""
+        return [got.json for got in self._tool.got]
+
+    def texts_to(self, phone: str) -> list[str | None]:
+        return self._waha.texts(f"{phone}@c.us")
+
+    def last_sent(self, phone: str) -> str:
+        """Return WhatsApp's id of the shop's last message to a phone."""
+        return self._waha.sent[f"{phone}@c.us"][-1].native_id
+
+    async def customer_writes(
+        self,
+        text: str,
+        *,
+        phone: str = _PHONE,
+        reply_to: str | None = None,
+        awaits_reply: bool = True,
+    ) -> None:
+        """Receive a message, and wait until its whole reply is sent or its turn has ended."""
+        before = len(self.texts_to(phone))
+        await self._receive(self._hooks.message(text, chat=f"{phone}@c.us", reply_to=reply_to))
+        if awaits_reply:
+            await until(lambda: len(self.texts_to(phone)) > before)
+        else:
+            await self._settle()
+        await until(lambda: self._database.fetchval(_IS_SENT, self.id))
+
+    async def customer_reacts(self, emoji: str, *, phone: str) -> None:
+        """Receive a reaction to the shop's last message, and wait for what follows."""
+        await self._receive(
+            self._hooks.reaction(self.last_sent(phone), emoji, chat=f"{phone}@c.us")
+        )
+        await self._settle()
+
+    async def chat_is_read(self, texts: Sequence[str], *, phone: str, **reading: Any) -> None:
+        """Receive messages, and let the model propose at once. The owner's start with ">".
+
+        ``reading`` has the arguments of 0.6.0's tool. That tool is not public: if it changes,
+        translate them here.
+        """
+        chat = f"{phone}@c.us"
+        for number, text in enumerate(texts, -len(texts)):
+            at = time.time() + 20 * number  # a faster reply would pass for an automatic greeting
+            is_own = text.startswith(">")
+            await self._receive(
+                self._hooks.message(text.lstrip("> "), chat=chat, from_me=is_own, at=at)
+            )
+            await self._settle()
+        self._llm.rule = lambda _: CallTools(("propose", reading))
+        await self._database.execute(_READ_NOW, self.id, chat)
+        await until(lambda: self._database.fetchval(_IS_READ, self.id, chat))
+
+    async def link_phone(self) -> None:
+        """Link a phone without old chats, for which a reading would otherwise wait."""
+        self._waha.history_status = 400
+        await self._receive(self._hooks.session_status("WORKING"))
+        await self._settle()
+
+    async def log_number_out(self) -> None:
+        self._waha.sessions[self._slug].status = "SCAN_QR_CODE"
+        await self._receive(self._hooks.session_status("SCAN_QR_CODE"))
+        await self._settle()
+
+    async def three_hours_pass(self) -> None:
+        """Wait until the work of that time is done. A part can do this once."""
+        await self._settle()
+        await self._wait_for_clock(self._settle)
+
+    async def finish(self) -> None:
+        """Let the other parts go on."""
+        if not self._has_time_passed:
+            await self._wait_for_clock(partial(asyncio.sleep, 0))
+
+    async def _wait_for_clock(self, after_move: Callable[[], Awaitable[None]]) -> None:
+        self._schedule.slots.release()
+        for shift in _CLOCK_SHIFTS:
+            await self._schedule.move_clock(shift)
+            await after_move()
+        self._has_time_passed = True
+
+    async def _receive(self, webhook: Webhook) -> None:
         path = httpx2.URL(self._channel["webhook_url"]).path
         response = await self._http.post(path, content=webhook.body, headers=webhook.headers)
         assert response.is_success, response.text
-        await until(lambda: len(self._waha.texts(CUSTOMER)) > before)
-        await until(lambda: self._database.fetchval(_IS_SENT, self._id))
+
+    async def _settle(self) -> None:
+        await until(lambda: self._database.fetchval(_IS_IDLE, self.id))
 
     async def events(self, *prefixes: str) -> list[dict[str, Any]]:
         """Wait for the webhooks of all that has happened, and return those of these types."""
-        await until(lambda: self._database.fetchval(_IS_DELIVERED, self._id))
+        await until(lambda: self._database.fetchval(_IS_DELIVERED, self.id))
         assert all(verified(got, self._secret) for got in self._receiver.got)
         by_id = {got.message_id: got.json for got in self._receiver.got}
         return [event for event in by_id.values() if event["type"].startswith(prefixes)]
@@ -131,22 +275,25 @@ class Shop:
         return event
 
 
-async def _run_part(up: Up, part: str) -> dict[str, Any]:
+async def _run_part(up: Up, part: str, schedule: Schedule) -> dict[str, Any]:
+    await schedule.slots.acquire()
     async with AsyncExitStack() as stack:
-        shop = Shop(up, f"toko-{part}".replace("_", "-"))
+        shop = Shop(up, f"toko-{part}".replace("_", "-"), schedule)
         await shop.open(stack)
-        return {f"{part}: {name}": value async for name, value in PARTS[part](shop)}
+        seen = {f"{part}: {name}": value async for name, value in PARTS[part](shop)}
+        await shop.finish()
+    return seen
 
 
-async def run_program(parts: Iterable[str], settings: Mapping[str, str]) -> dict[str, Any]:
+async def run_program(parts: Collection[str], settings: Mapping[str, str]) -> dict[str, Any]:
     """Return what the parts see on a new installation, by ``part: name``."""
-    with (
-        server_folder() as folder,
-        Up(folder / "data", "--no-demo", env={**_ENVIRONMENT, **settings}) as up,
-    ):
-        await asyncio.to_thread(up.ready)
-        async with asyncio.TaskGroup() as group:
-            runs = [group.create_task(_run_part(up, part)) for part in parts]
+    async with FakeBiteship() as couriers:
+        env = {**_ENVIRONMENT, "BITESHIP_SERVER_URL": couriers.url, **settings}
+        with server_folder() as folder, Up(folder / "data", "--no-demo", env=env) as up:
+            await asyncio.to_thread(up.ready)
+            schedule = Schedule(up, len(parts))
+            async with asyncio.TaskGroup() as group:
+                runs = [group.create_task(_run_part(up, part, schedule)) for part in parts]
     return {case: value for run in runs for case, value in run.result().items()}
 
 

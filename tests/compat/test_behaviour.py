@@ -1,7 +1,8 @@
-"""A release's program and scenarios, unedited, give its results but for the listed differences."""
+"""A release's programs and scenarios, unedited, give its results but for the listed differences."""
 
 import hashlib
 import json
+from collections import defaultdict
 from pathlib import Path
 from uuid import uuid4
 
@@ -12,12 +13,21 @@ from ai_platform.scenarios.environment import open_environment
 from ai_platform.scenarios.run import run_scenario
 from ai_platform.scenarios.scenario import read_folder
 from tests.compat.differences import DIFFERENCES, Difference
-from tests.compat.frozen.program import PARTS
-from tests.compat.run_program import run_program
+from tests.compat.run_program import PARTS, run_program
 from tests.support.servers.up import ai_platform
 
 FROZEN = Path(__file__).with_name("frozen")
-RESULTS = {path.stem: json.loads(path.read_text()) for path in FROZEN.glob("results/*.json")}
+
+
+def read_results():
+    """Return each release's results. Those of a later program are in ``<release>_<program>``."""
+    results = defaultdict(dict)
+    for path in FROZEN.glob("results/*.json"):
+        results[path.stem.partition("_")[0]] |= json.loads(path.read_text())
+    return dict(results)
+
+
+RESULTS = read_results()
 SCENARIOS = {each.label: each for each in read_folder(FROZEN / "scenarios")}
 SCENARIO_RELEASE = "0.5.0"
 
@@ -58,19 +68,22 @@ def test_the_frozen_files_are_unedited():
     recorded = {name: digest for digest, name in map(str.split, lines)}
     found = {
         path.relative_to(FROZEN).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest()
-        for pattern in ("program.py", "results/*", "scenarios/*")
+        for pattern in ("program*.py", "results/*", "scenarios/*")
         for path in FROZEN.glob(pattern)
     }
     assert found == recorded, "Undo the edit, and list the difference in differences.py."
 
 
-def test_each_entry_names_one_case_and_a_correction_or_a_setting():
+def test_each_entry_names_one_case_and_one_reason():
     cases = {(release, case) for release, results in RESULTS.items() for case in results}
     cases |= {(SCENARIO_RELEASE, label) for label in SCENARIOS}
     listed = [(each.release, each.case) for each in DIFFERENCES]
     assert set(listed) <= cases
     assert len(set(listed)) == len(listed)
-    assert [each for each in DIFFERENCES if bool(each.corrects) == bool(each.restored_by)] == []
+    for each in DIFFERENCES:
+        assert sum(map(bool, (each.corrects, each.restored_by, each.released_in))) == 1, each
+        if each.released_in:
+            assert RESULTS[each.released_in][each.case] == each.now, each
 
 
 def test_the_upgrade_notes_name_each_restoring_setting():
@@ -80,7 +93,7 @@ def test_the_upgrade_notes_name_each_restoring_setting():
 
 
 @pytest.mark.slow
-async def test_the_program_sees_only_the_listed_differences():
+async def test_the_programs_see_only_the_listed_differences():
     today = await run_program(PARTS, {})
 
     problems = [each for name, results in RESULTS.items() for each in compare(name, results, today)]
