@@ -61,7 +61,7 @@ def wallet(received="Terima Uang", *, has_balances=False):
         ("Tanggal,Deskripsi,Status,Tipe,Nominal", "Saldo"),
         (f"03/11/2026,Sari,Berhasil,{received},Rp90.000", "Rp190.000"),
         ("04/11/2026,Kopi,Berhasil,Kirim Uang,Rp52.500", "Rp137.500"),
-        ("05/11/2026,Gula,Berhasil,KIRIM  UANG,Rp7.500", "Rp130.000"),
+        ("05/11/2026,Gula,BERHASIL.,KIRIM  UANG,Rp7.500", "Rp130.000"),
     ]
     return "\n".join(",".join(cells if has_balances else cells[:1]) for cells in lines)
 

@@ -1,7 +1,8 @@
 """The column whose words say whether an amount came in or went out."""
 
 import re
-from collections.abc import Iterable, Mapping
+import unicodedata
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
 from commerce_agent.application.services.imports.options import BadImportOption
@@ -12,6 +13,7 @@ from shared.kernel.errors import Detail
 
 SIGNS: Final = {"in": 1, "out": -1}
 """The values with which a caller explains a word."""
+_WORD: Final = re.compile(r"(?!.*\d\d)[^\W\d_].*", re.DOTALL)
 
 
 class Directions:
@@ -29,9 +31,10 @@ class Directions:
         return sorted(unknown.values()) if len(unknown) <= limits.DIRECTION_WORDS else []
 
 
-def is_word(cell: Cell | None) -> bool:
-    """Check for a text that is no number, date or reference."""
-    return isinstance(cell, str) and bool(re.match(r"[^\W\d_]", cell)) and not _has_number(cell)
+def count_words(cells: Sequence[Cell | None]) -> int:
+    """Count a column's different words. It has none if most cells are empty or have figures."""
+    words = [cell for cell in cells if isinstance(cell, str) and _WORD.fullmatch(cell)]
+    return len(set(map(_key, filter(None, cells)))) if 2 * len(words) > len(cells) else 0
 
 
 def parse_directions(pairs: Iterable[str]) -> dict[str, int]:
@@ -49,13 +52,9 @@ def parse_directions(pairs: Iterable[str]) -> dict[str, int]:
     return directions
 
 
-def _has_number(text: str) -> bool:
-    return re.search(r"\d\d", text) is not None
-
-
 def _word(cell: Cell | None) -> str:
     return " ".join(str(cell).split())[: limits.NAME].strip()
 
 
 def _key(cell: Cell | None) -> str:
-    return _word(cell).casefold()
+    return unicodedata.normalize("NFKC", _word(cell)).casefold().rstrip(".")

@@ -23,7 +23,7 @@ from commerce_agent.application.services.statements.dates import (
     read_time,
     read_time_column,
 )
-from commerce_agent.application.services.statements.directions import Directions, is_word
+from commerce_agent.application.services.statements.directions import Directions, count_words
 from commerce_agent.application.services.statements.labels import (
     Label,
     Stated,
@@ -101,15 +101,16 @@ class Entries:
     def find_type_column(self) -> Column | None:
         """Find the unread column that most likely gives the directions in words of its own.
 
-        Such a column has a word in every line. Of several, one with a known mark is preferred, then
+        Such a column has a word in most lines. Of several, one with a known mark is preferred, then
         one whose words differ, and then the leftmost.
         """
         likelihoods = {}
         for column in self.columns:
             cells = [_cell(record, column) for record in self._movements]
-            if not column.field and all(map(is_word, cells)) and self.unknown_directions(column):
+            words = 0 if column.field else count_words(cells)
+            if words and self.unknown_directions(column):
                 has_mark = any(map(self._directions.read, cells))
-                likelihoods[column] = (has_mark, len(set(cells)) > 1, -column.index)
+                likelihoods[column] = (has_mark, words > 1, -column.index)
         return max(likelihoods, key=likelihoods.__getitem__, default=None)
 
     def _read(self, body: Sequence[Record]) -> None:
