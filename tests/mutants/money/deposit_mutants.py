@@ -25,6 +25,18 @@ DEPOSITS = (
         says="not oldest first",
     ),
     Mutant(
+        name="recorded-sale-not-owed",
+        breaks="an unpaid recorded sale is missing from the list of who owes",
+        file=f"{AGENT}/infrastructure/persistence/orders/debts.py",
+        old="~EXPIRES | orders.c.is_on_credit",
+        new="orders.c.is_on_credit",
+        tests=(
+            "tests/integration/gateway/work/test_who_owes.py"
+            "::test_recorded_sales_are_owed_whatever_became_of_their_goods",
+        ),
+        says="a debt is missing",
+    ),
+    Mutant(
         name="code-unique-for-deposit-only",
         breaks="two orders that are collected later wait for the same unique amount",
         file=f"{AGENT}/infrastructure/persistence/orders/repository.py",

@@ -10,12 +10,12 @@ from playwright.async_api import expect
 from commerce_agent.domain.services.customer_texts.delivery import time_text
 from commerce_agent.domain.value_objects.delivery import END_OF_DAY, Delivery, DeliveryMethod
 from shared.kernel.clock import utc_now
-from tests.integration.gateway.work.test_proposals import PAGE, rp
-from tests.integration.gateway.work.test_proposals import sale as sale
 from tests.support.browser import open_browser
 from tests.support.console import PHONE
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
+from tests.support.gateway.proposals import PAGE, rp
+from tests.support.gateway.proposals import sale as sale
 from tests.support.gateway.served import served
 
 

@@ -7,8 +7,6 @@ import pytest
 from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.ids import WALK_IN
-from tests.integration.gateway.console.payments.test_debts import form_of, old_debt, tab
-from tests.integration.gateway.work.test_proposals import sale as sale
 from tests.support.browser import open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.counter import placed
@@ -16,9 +14,11 @@ from tests.support.gateway.app import a_customer, a_key, is_problem
 from tests.support.gateway.console import console_member, copied, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.gateway.proposals import sale as sale
 from tests.support.gateway.returns import idr
 from tests.support.gateway.served import served
 from tests.support.gateway.shirt_shop import shirts as shirts
+from tests.support.money.debts import form_of, old_debt, tab
 
 UNPAID = "/console/orders?tab=unpaid"
 OWED = "/console/payments?tab=owed"
@@ -56,7 +56,8 @@ async def test_recorded_sales_are_owed_whatever_became_of_their_goods(sale, http
     may_expire = await sale.by_hand(quantity=4)
     work = sale.work
 
-    assert await listed(work) == {to_make: 100_000, unpaid: 200_000, taken: 300_000}
+    owed = {to_make: 100_000, unpaid: 200_000, taken: 300_000}
+    assert await listed(work) == owed, "a debt is missing"
     assert await sums_shown(http, owner, sale.customer) == {"Rp600.000"}
     debts, waiting = (await sale.page(UNPAID)).split("Waiting for payment, and not owed yet")
     assert "Has goods for Rp300.000" in debts
@@ -119,6 +120,22 @@ async def test_what_is_a_customers_debt_and_what_is_not(shirts, http, owner, gat
     assert await sums_shown(http, owner, shirts.customer) == {None, "Rp0"}
     receivables = await shirts.must("GET", "/receivables")
     assert receivables["held_by_couriers"]["amount"] == 100_000
+
+
+async def test_home_calls_overdue_only_what_the_list_does(shirts, http, owner, gateway_db):
+    await shirts.must("PUT", "/payment-methods", {"methods": ["cod"]})
+    parcel = await shirts.placed("cod", L=1)
+    await shirts.pay(parcel, 20_000, allow_partial=True)
+    await gateway_db.execute(
+        "UPDATE orders SET due_at = now() - interval '3 days' WHERE id = $1", parcel["id"]
+    )
+    assert await listed(shirts, "?overdue=true") == {parcel["id"]: 80_000}
+    assert "Overdue payments" in await text_of(http, "/console/home", owner)
+
+    await shirts.do(parcel, "ship")
+
+    assert await listed(shirts, "?overdue=true") == {}
+    assert "Overdue payments" not in await text_of(http, "/console/home", owner)
 
 
 async def test_the_list_is_paged_and_filtered_by_customer(shirts, gateway_db, shop):

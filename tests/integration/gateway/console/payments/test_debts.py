@@ -17,16 +17,7 @@ from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.returns import idr
 from tests.support.gateway.served import served
 from tests.support.gateway.shirt_shop import shirts as shirts
-
-
-async def old_debt(shirts, amount):
-    path = f"/customers/{shirts.customer}/opening-balances"
-    return await shirts.must("POST", path, {"amount": idr(amount)})
-
-
-async def tab(shirts):
-    """Sell Rp100.000 on credit."""
-    return await shirts.do(await shirts.sent_on_credit(M=1), "deliver")
+from tests.support.money.debts import form_of, hidden, old_debt, tab
 
 
 async def pay(shirts, amount, **more):
@@ -54,14 +45,6 @@ async def add_proof(gateway_db, order, digest):
 
 async def refusal(shirts, path, **body):
     return (await shirts.ask("POST", path, body)).json()["code"]
-
-
-def hidden(page):
-    return dict(re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page))
-
-
-async def form_of(shirts, url, member, **fields):
-    return hidden(await text_of(shirts.http, url, member)) | fields
 
 
 @pytest.mark.quick

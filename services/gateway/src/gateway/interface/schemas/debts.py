@@ -7,8 +7,7 @@ from pydantic import Field
 from commerce_agent.application.queries.debts import Debtor, DebtSums
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
-from gateway.interface.schemas.common import PageOf, ResponseBody
-from gateway.interface.schemas.money import MoneyAmount
+from gateway.interface.schemas.common import MoneyAmount, PageOf, ResponseBody
 
 _WITH_GOODS = "The part of `total` for orders that were delivered or handed over."
 

@@ -146,7 +146,7 @@ async def _read_debts(
         select(
             _BUYER.label("buyer"),
             orders.c.id.label("order_id"),
-            orders.c["number", "outstanding", "currency", "due_at", "is_opening_balance"],
+            *orders.c["number", "outstanding", "currency", "due_at", "is_opening_balance"],
             orders.c.confirmed_at.label("placed_at"),
             is_overdue(tenant_id).is_(True).label("is_overdue"),
             _HAS_GOODS.label("has_goods"),

@@ -32,7 +32,8 @@ from commerce_agent.infrastructure.persistence.courier_payouts.parcels import (
 )
 from commerce_agent.infrastructure.persistence.money_accounts.tables import money_accounts
 from commerce_agent.infrastructure.persistence.orders.conditions import SENT
-from commerce_agent.infrastructure.persistence.orders.receivables import IS_OWED, is_overdue
+from commerce_agent.infrastructure.persistence.orders.debts import IS_DEBT
+from commerce_agent.infrastructure.persistence.orders.receivables import is_overdue
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import EXPIRES
 from commerce_agent.infrastructure.persistence.orders.tables import HAS_PAYMENT_QUESTION, orders
 from commerce_agent.infrastructure.persistence.payments.tables import (
@@ -150,7 +151,7 @@ _IS_PAYMENT_OTHER_WORK: Final = or_(
         proposals.c.content["order_id"].astext == cast(orders.c.id, Text),
     ),
     TRANSFERS.items.where(_IS_OPEN_CANDIDATE).correlate(orders).exists(),
-    IS_OWED & is_overdue(TENANT),
+    IS_DEBT & is_overdue(TENANT),
 )
 PAYMENT_QUESTIONS: Final = WorkKind(
     name="payment_questions",
@@ -209,7 +210,7 @@ DEBTS: Final = WorkKind(
     name="debts",
     items=items_of(
         orders,
-        IS_OWED,
+        IS_DEBT,
         is_overdue(TENANT),
         opened_at=orders.c.due_at,
         due_at=orders.c.due_at,
@@ -266,7 +267,7 @@ CASH: Final = WorkKind(
         orders.c.awaits_cash,
         SENT,
         ~IS_PAYOUT_LATE,
-        (IS_OWED & is_overdue(TENANT)).is_not(True),
+        (IS_DEBT & is_overdue(TENANT)).is_not(True),
         opened_at=orders.c.confirmed_at,
         is_test=orders.c.is_test,
         alerts=Alerts.NONE,
