@@ -1,11 +1,15 @@
 """A clothes shop with one chat, in which sales are proposed. Its books are audited afterwards."""
 
+import re
 from datetime import timedelta
 from functools import partial
+from urllib.parse import unquote
 from uuid import UUID
+from zoneinfo import ZoneInfo
 
 import pytest_asyncio
 
+from commerce_agent.application.services.orders.hand_overs import propose_hand_over
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.orders import new_order
 from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
@@ -16,8 +20,10 @@ from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from shared.messaging.platform import open_queue_runtime
+from tests.support import rows
 from tests.support.gateway.app import settings_for
 from tests.support.gateway.console import owner as owner
+from tests.support.gateway.console import text_of
 from tests.support.gateway.orders import SELLING
 from tests.support.gateway.packing import ADDRESS
 from tests.support.gateway.packing import packing_api as packing_api
@@ -69,6 +75,38 @@ class RecordingShop(RefundingShop):
             uow.proposals.add(proposal)
             await uow.commit()
         return proposal.id
+
+    async def move_to_hour(self, hour):
+        """Give the shop a time zone in which it is this hour, and return the local time."""
+        offset = (hour - utc_now().hour + 12) % 24 - 12
+        zone = f"Etc/GMT{-offset:+}"
+        await self.db.execute("UPDATE tenants SET timezone = $2 WHERE id = $1", self.shop.id, zone)
+        return utc_now().astimezone(ZoneInfo(zone))
+
+    async def reads_hand_over(self, order, text="Sudah sampai, makasih", at=None):
+        chat = rows.Conversation(
+            self.shop.id, self.shop.channel_id, self.customer, self.chat, rows.CUSTOMER
+        )
+        message_id = await rows.an_inbound(self.db, chat, body=text)
+        async with self.uow(self.shop.id) as uow:
+            at = at or await uow.now()
+            await propose_hand_over(uow, UUID(order["id"]), message_id=message_id, at=at)
+            await uow.commit()
+
+    async def evening_form(self, member):
+        """Return what the list of hand-overs sends if nobody touches it."""
+        page = await text_of(self.api.http, "/console/proposals", member)
+        return {
+            "listed": re.findall(r'name="listed" value="([^"]+)"', page),
+            "ticked": re.findall(r'name="ticked" value="([^"]+)" checked', page),
+        }
+
+    async def tap_list(self, member, form=None):
+        form = form or await self.evening_form(member)
+        address = "/console/proposals/hand-overs"
+        response = await self.api.http.post(address, data=form, headers=member)
+        assert response.is_success, response.text
+        return unquote(response.headers["x-done"])
 
     async def recap(self):
         """Return a shown basket of one dress, with shipping, a discount and a unique code."""

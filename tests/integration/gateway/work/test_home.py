@@ -41,6 +41,11 @@ async def cause_everything(work):
     await work.late_payout()
     sale = await work.placed()
     await work.db.execute("UPDATE orders SET is_recorded = true WHERE id = $1", sale["id"])
+    arrived = await work.paid()
+    await work.db.execute(
+        "UPDATE orders SET is_recorded = true, hand_over_proposed_at = now() WHERE id = $1",
+        arrived["id"],
+    )
     await work.placed(method="cash")
     await work.paid(("KEBAYA-M", 1))
     cod = await work.placed(method="cod")
@@ -63,7 +68,7 @@ async def test_badges_and_tabs_agree_with_home_for_each_member(http, work, owner
 
     each_once = {kind.english.title: 1 for kind in KINDS if kind is not TO_PREPARE}
     assert await home() == each_once | {"Parcels to pack": 2}
-    assert await badges(owner) == {"inbox": 5, "orders": 2, "tickets": 1, "proposals": 1}
+    assert await badges(owner) == {"inbox": 5, "orders": 2, "tickets": 1, "proposals": 2}
     tab = await work.must("GET", "/conversations?view=needs_person")
     assert [chat["needs_person"] for chat in tab["data"]] == [True] * 5
     assert set(await home(packer)) == {
@@ -71,7 +76,7 @@ async def test_badges_and_tabs_agree_with_home_for_each_member(http, work, owner
         "Failed courier bookings",
     }
     assert await badges(packer) == {"orders": 0}
-    assert await badges(limited) == {"inbox": 0, "orders": 1, "proposals": 0, "tickets": 0}
+    assert await badges(limited) == {"inbox": 0, "orders": 1, "proposals": 1, "tickets": 0}
     payments = await text_of(http, "/console/payments", owner)
     for title in ("Transfers to confirm", "Were these orders paid?", "Money to return"):
         assert title in payments

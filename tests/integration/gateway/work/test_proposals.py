@@ -372,7 +372,7 @@ async def test_she_clears_the_page_and_edits_a_reply_on_a_phone(sale, work, owne
         await page.get_by_role("button", name="Catat", exact=True).click()
         await page.get_by_role("button", name="Tunai").click()
         await page.get_by_role("button", name="Beda, catat juga").click()
-        await page.get_by_text("Tidak ada yang perlu dicatat").wait_for()
+        await page.locator("#rows [id^=chat-]").first.wait_for(state="detached")
 
     assert (await sale.books())[0] == (180_000, 180_000)
 

@@ -22,6 +22,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
 from commerce_agent.application.services.customers.customer_service import recount_orders
 from commerce_agent.application.services.follow_ups import planning
 from commerce_agent.application.services.orders.correction_requests import end_request
+from commerce_agent.application.services.orders.hand_overs import deduct_packed_goods
 from commerce_agent.application.services.payments.cod.collections import follow_collections
 from commerce_agent.application.services.shipments.booking import review_bookings
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -38,6 +39,7 @@ from commerce_agent.domain.events.order_events import (
     OrderLineSet,
     OrderPaid,
     OrderPartPaid,
+    OrderPrepared,
     OrderProofRejected,
     OrderRefunded,
     OrderReopened,
@@ -106,6 +108,9 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     }),
     "customers' requests": ForEach({
         OrderCancelled | OrderExpired | OrderRefunded | OrderReversed: end_request,
+    }),
+    "stock": ForEach({
+        OrderPrepared: deduct_packed_goods,
     }),
     "follow-ups": ForEach({
         OrderLineSet: planning.plan_basket_reminder,

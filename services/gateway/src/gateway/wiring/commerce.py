@@ -37,6 +37,7 @@ from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
+from commerce_agent.application.services.orders.hand_overs import HandOverService
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
@@ -91,6 +92,7 @@ from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.knowledge.search import SqlKnowledgeIndex
 from commerce_agent.infrastructure.persistence.orders.debts import SqlDebtQueries
+from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
 from commerce_agent.infrastructure.persistence.orders.packing import SqlPackingQueries
 from commerce_agent.infrastructure.persistence.orders.queries import (
     SqlOrderOverviews,
@@ -264,6 +266,8 @@ def build_commerce(resources: Resources) -> CommerceServices:
         payment_proofs=PaymentProofService(uow, manual_payments),
         payment_checks=SqlPaymentCheckQueries(database),
         cash_orders=CashOrderService(uow, manual_payments),
+        hand_overs=HandOverService(uow),
+        hand_over_queries=SqlHandOverQueries(database),
         deposits=DepositService(uow),
         returns=ReturnService(uow),
         counter_returns=CounterReturnService(uow),

@@ -147,6 +147,21 @@ class Stock(Protocol):
         """Restock units that were sold but never shipped."""
         ...
 
+    async def already_counted(self, order: Order) -> Mapping[str, int]:
+        """Return the steps that `give_counted` would give the order, by the SKU that has them."""
+        ...
+
+    async def give_counted(self, order: Order) -> bool:
+        """Add the units of a recorded sale that a count has taken off. Returns whether any had.
+
+        `reserve` does so too. They are no longer a loss. `find_counted` has the rule.
+        """
+        ...
+
+    async def withdraw_counted(self, order: Order) -> None:
+        """Undo `give_counted` for goods that are in the shop. `release` and `put_back` do too."""
+        ...
+
     async def reserve_wanted(self, order: Order, order_return: Return) -> None:
         """Reserve the variants that an exchange wants. Raises `OutOfStock`."""
         ...

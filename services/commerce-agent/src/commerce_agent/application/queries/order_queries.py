@@ -69,6 +69,8 @@ class OrderFilter:
     include_opening_balances: bool = True
     """`OrderTab.UNPAID` has them in any case."""
     include_debts: bool = True
+    recorded_today: bool = False
+    """Only the recorded sales that are to be handed over today."""
 
     def __post_init__(self) -> None:
         if self.first_day and self.last_day and self.first_day > self.last_day:

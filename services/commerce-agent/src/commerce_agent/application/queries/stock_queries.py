@@ -58,6 +58,8 @@ class StockMovement:
     """The units that this count has recorded as lost, or negative, as found."""
     unexplained: int = 0
     """The units that it could still record so."""
+    explains: UUID | None = None
+    """The count that had taken off the units of this movement's order."""
     unit: Unit = NO_UNIT
 
 

@@ -276,7 +276,8 @@ class ProductService:
             if sold_out_today is not None:
                 until = await end_of_today(uow) if sold_out_today else None
                 product.set_sold_out(variant_id, until, at=self.now())
-            uow.products.explain_stock(StockCause(reason=stock_reason))
+            set_aside = {variant.id: variant.reserved}  # ``on_hand`` includes them
+            uow.products.explain_stock(StockCause(reason=stock_reason, set_aside=set_aside))
             await uow.commit()
         return product
 

@@ -124,8 +124,7 @@ class VariantService:
         async with self.uow(tenant_id) as uow:
             await reject_ended_sales(uow, (each.sale for each in changes))
             products = await uow.products.find_listed(skus=skus, names=(), lock=True)
-            changed = await _apply(uow, changes, products, self.now())
-            uow.products.explain_stock(StockCause(reason=stock_reason))
+            changed = await _apply(uow, changes, products, self.now(), stock_reason)
             await uow.commit()
         return changed
 
@@ -256,12 +255,17 @@ async def end_of_today(uow: UnitOfWork) -> datetime:
 
 
 async def _apply(
-    uow: UnitOfWork, changes: Sequence[VariantChange], products: Sequence[Product], at: datetime
+    uow: UnitOfWork,
+    changes: Sequence[VariantChange],
+    products: Sequence[Product],
+    at: datetime,
+    reason: CountReason = CountReason.CORRECTION,
 ) -> tuple[Variant, ...]:
     has_counts = any(change.counted is not None for change in changes)
     shelves = await uow.stock.shelves([product.id for product in products]) if has_counts else {}
     by_sku = {each.sku: (product, each) for product in products for each in product.variants}
     changed = []
+    set_aside = {}
     for change in changes:
         found = by_sku.get(change.sku)
         if change.if_price and (found is None or found[1].price != change.if_price):
@@ -272,8 +276,12 @@ async def _apply(
         available = change.available
         if change.counted is not None:
             available = shelves[variant.id].available_after(change.counted)
+            set_aside[variant.id] = change.counted - available
+        elif change.on_hand is not None:
+            set_aside[variant.id] = variant.reserved
         replace(change, available=available).apply_to(product, variant, at=at)
         changed.append(product.variant(variant.id))
+    uow.products.explain_stock(StockCause(reason=reason, set_aside=set_aside))
     return tuple(changed)
 
 

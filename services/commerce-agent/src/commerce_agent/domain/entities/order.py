@@ -160,6 +160,8 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook):
             self.due_at = to.delivery.scheduled_for or self.due_at
         elif self.is_on_credit and self.ready and to.ready and self.due_at == self.ready.starts_at:
             self.due_at = to.ready.starts_at
+        if to.delivery.scheduled_for != self.delivery.scheduled_for:
+            self.hand_over_proposed_at = None
         self.lines = to.lines
         self.delivery = to.delivery
         self.note = to.note

@@ -77,6 +77,7 @@ def alert_text(
     actor: str = "",
     amount: str = "",
     reason: Attention | None = None,
+    is_packed: bool = True,
 ) -> tuple[str, str]:
     """Return the title and the body. ``name`` names the alert's subject, such as a customer.
 
@@ -90,5 +91,7 @@ def alert_text(
         body = _REASONS[language][reason]
     elif kind is AlertKind.PAYMENT_PROOF and not amount:
         body = _PROOF_WITHOUT_AMOUNT[language]
+    elif kind is AlertKind.ORDER_PAID and not is_packed:
+        body = "{amount}."  # nobody is asked to prepare it
     values = {"name": name or _UNNAMED[language], "actor": actor, "amount": amount}
     return title.format(**values), body.format(**values)

@@ -6,7 +6,7 @@ from typing import Final
 from uuid import UUID
 
 import orjson
-from sqlalchemy import delete, select, text, update
+from sqlalchemy import bindparam, delete, select, text, update
 
 from commerce_agent.application.ports.webhooks import CallbackResult, CallbackSender
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
@@ -31,6 +31,8 @@ from commerce_agent.infrastructure.persistence.alerts.tables import (
 )
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.catalogue.values import to_unit
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import IS_PACKED
+from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
 from commerce_agent.infrastructure.persistence.work.kinds import KINDS, TICKETS
@@ -58,10 +60,10 @@ _CUSTOMER: Final = """
 _CUSTOMER_NAME: Final = text(
     "SELECT coalesce(nullif(name, ''), phone) FROM customers WHERE tenant_id = :tenant AND id = :id"
 )
-_ORDER: Final = text(
-    "SELECT number, total, due_now, currency, is_test, proof_at FROM orders"
-    " WHERE tenant_id = :tenant AND id = :id"
-)
+_ORDER: Final = select(
+    *orders.c["number", "total", "due_now", "currency", "is_test", "proof_at"],
+    IS_PACKED.label("is_packed"),
+).filter_by(tenant_id=bindparam("tenant"), id=bindparam("id"))
 _UNMATCHED_PROOF: Final = text(
     """
     SELECT coalesce(nullif(c.name, ''), c.phone, '') AS name, p.read_amount, t.currency, p.is_test
@@ -219,6 +221,7 @@ async def _write(
     subject = {"tenant": tx.tenant_id, "id": alert.subject_id}
     amount = ""
     is_test = False
+    is_packed = True
     name: str | None
     match alert.kind:
         case None:
@@ -236,6 +239,7 @@ async def _write(
             url = f"/console/orders/{alert.subject_id}"
             if order:
                 is_test = order.is_test
+                is_packed = order.is_packed
                 if alert.kind is not AlertKind.PAYMENT_PROOF:
                     amount = format_money(Money(order.total, order.currency), member.language)
                 elif order.proof_at is None:  # the bank or a colleague has checked it
@@ -271,6 +275,7 @@ async def _write(
         actor=alert.actor,
         amount=amount,
         reason=alert.reason,
+        is_packed=is_packed,
     )
     if is_test:
         title = f"{TEST_MARK[member.language]} {title}"

@@ -1,10 +1,21 @@
 """Proposing and confirming that the goods of recorded sales are with their customers."""
 
+from collections.abc import Iterable
+from dataclasses import dataclass, field
 from datetime import datetime
 from uuid import UUID
 
-from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.application.services.orders.counter_sales import hand_over_goods
+from commerce_agent.application.services.orders.transitions import deliver_order
+from commerce_agent.application.services.payments.applications import complete_sale
+from commerce_agent.application.services.payments.escalations import resolve_overdue
+from commerce_agent.application.services.payments.rest import process_rest
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.events.order_events import OrderPrepared
 from commerce_agent.domain.value_objects.ids import OrderId
+from shared.kernel.errors import Conflict
+from shared.kernel.ids import TenantId
 
 
 async def propose_hand_over(
@@ -17,3 +28,88 @@ async def propose_hand_over(
     """
     if order := await uow.orders.find(order_id):
         order.propose_hand_over(message_id, at=at)
+
+
+async def deduct_packed_goods(uow: UnitOfWork, event: OrderPrepared) -> None:
+    """Goods that are being packed are in the shop, so no earlier count has missed them."""
+    await uow.stock.withdraw_counted(await uow.orders.get(event.order_id))
+
+
+@dataclass(slots=True)
+class HandOvers:
+    """The result of `HandOverService.confirm`."""
+
+    closed: list[Order] = field(default_factory=list)
+    counted: list[Order] = field(default_factory=list)
+    """Those of them whose goods a stock count had taken off."""
+    refused: list[Order] = field(default_factory=list)
+    """Those that need something else first, such as a decision on the customer's request."""
+
+
+@dataclass(frozen=True, slots=True)
+class HandOverService:
+    """Each sale has its own transaction. One that no longer `awaits_hand_over` is left alone."""
+
+    uow: UnitOfWorkFactory
+
+    async def confirm(
+        self, tenant_id: TenantId, order_ids: Iterable[OrderId], *, actor: str
+    ) -> HandOvers:
+        """Mark sales as delivered, without a message. What is unpaid becomes a debt."""
+        result = HandOvers()
+        for order_id in order_ids:
+            async with self.uow(tenant_id) as uow:
+                order = await uow.orders.find(order_id)
+                if order is None or not order.awaits_hand_over:
+                    continue
+                try:
+                    was_counted = await _hand_over(uow, order, actor=actor)
+                except Conflict:
+                    result.refused.append(order)
+                    continue
+                await uow.commit()
+
+            result.closed.append(order)
+            if was_counted:
+                result.counted.append(order)
+        return result
+
+    async def decline(self, tenant_id: TenantId, order_ids: Iterable[OrderId]) -> None:
+        """Note that staff still have the goods of these sales."""
+        for order_id in order_ids:
+            async with self.uow(tenant_id) as uow:
+                order = await uow.orders.find(order_id)
+                if order is not None and order.awaits_hand_over:
+                    order.decline_hand_over(at=await uow.now())
+                    await uow.stock.withdraw_counted(order)
+                    await uow.commit()
+
+
+async def _hand_over(uow: UnitOfWork, order: Order, *, actor: str) -> bool:
+    """Deliver a sale, and return whether a stock count had taken its goods off."""
+    at = await uow.now()
+    order.note_goods_left(by=at)
+    was_counted = await uow.stock.give_counted(order)
+    was_silent = order.is_silent
+    order.set_silent(True)  # until the handlers of its events have run
+
+    if order.hand_over_gives_credit:
+        await _give_credit(uow, order, actor=actor, at=at)
+    elif not (order.status.is_paid or order.total.amount):
+        await complete_sale(uow, order, at=at)
+    if order.fulfilment_status.is_dispatched:
+        await deliver_order(uow, order, at=at)
+    else:
+        await hand_over_goods(uow, order)
+    await uow.flush()
+
+    order.set_silent(was_silent)
+    await process_rest(uow, order, at=at)
+    return was_counted
+
+
+async def _give_credit(uow: UnitOfWork, order: Order, *, actor: str, at: datetime) -> None:
+    if order.is_due_at_hand_over:
+        await resolve_overdue(uow, order, at=at)
+    term = (await uow.tenants.get(order.tenant_id)).payment_settings.deposits.term
+    order.give_credit_at_hand_over(at=at, term=term, actor=actor)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.catalogue.stock_use import first_short, stock_used
+from commerce_agent.domain.services.catalogue.stock_use import content_of, first_short, stock_used
 from commerce_agent.domain.services.orders.changes import has_lapsed
 from commerce_agent.domain.value_objects.catalogue.units import Unit
 from shared.kernel.errors import Detail
@@ -34,6 +34,7 @@ async def find_shortages(
     """List an order's shortages, without a lock. It keeps the goods of the order that it was."""
     wanted = _stock_of(order)
     kept = _stock_of(had) if had and not has_lapsed(had) else Counter()
+    kept.update(await uow.stock.already_counted(order))
 
     shortages = []
     for product_id in dict.fromkeys(line.product_id for line in order.catalogue_lines):
@@ -52,6 +53,12 @@ async def find_shortages(
             if not variant.has(wanted[variant.sku] - kept[variant.sku])
         ]
     return shortages
+
+
+async def counted_goods(uow: UnitOfWork, order: Order) -> list[str]:
+    """Name the goods of a recorded sale that a later stock count has taken off already."""
+    counted = await uow.stock.already_counted(order)
+    return [line.name for line in order.lines if content_of(line).sku in counted]
 
 
 async def require_not_sold_out(uow: UnitOfWork, order: Order, *, had: Order | None = None) -> None:

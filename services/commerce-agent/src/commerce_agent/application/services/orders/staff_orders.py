@@ -97,6 +97,11 @@ class NewOrder:
         """The kind whose terms price it."""
         return SaleKind.RECORDED if self.recorded else self.checkout
 
+    @property
+    def leaves_now(self) -> bool:
+        """True if the order is delivered as it is placed."""
+        return self.is_handed_over or self.checkout is SaleKind.COUNTER
+
     def on_tab(self) -> "NewOrder":
         """Return it as a sale at the counter, which the customer pays later in any way."""
         return replace(
@@ -233,7 +238,7 @@ class StaffOrderService:
             case _:
                 await _set_time_to_pay(uow, order, new, actor=actor, at=at)
 
-        if new.is_handed_over or new.checkout is SaleKind.COUNTER:
+        if new.leaves_now:
             await hand_over_goods(uow, order)
 
 
@@ -320,6 +325,8 @@ async def _fill(
         order.set_silent(new.is_silent)
     if new.recorded:
         order.become_recorded(agreed_at=new.recorded.agreed_at or at)
+    if new.leaves_now:
+        order.note_goods_left(by=at if new.delivery.scheduled_for else order.created_at)
     basket = agreed_basket or basket
     if basket is not None and basket.replaces == new.replaces:
         order.carry_delivery(basket.delivery)  # a new address then ends the fee that staff set

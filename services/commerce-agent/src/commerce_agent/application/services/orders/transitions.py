@@ -94,7 +94,7 @@ async def confirm_order(
         scheduled_for=scheduled_for,
         placed_at=placed_at,
     )
-    await uow.stock.reserve(order, corrects_stock=corrects_stock)
+    await uow.stock.reserve(order, had=replaced, corrects_stock=corrects_stock)
     await take_voucher_use(uow, order, at=placed_at or at)
 
     if replaced is not None:

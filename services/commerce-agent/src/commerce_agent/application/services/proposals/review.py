@@ -52,6 +52,8 @@ class ProposalReview:
     differences: Sequence[Difference] = ()
     warnings: Sequence[Invalid] = ()
     shortages: Sequence[Shortage] = ()
+    counted_goods: Sequence[str] = ()
+    """The names of those that a stock count has taken off already."""
     corrects_stock: bool = False
     """Too little stock gives ``shortages`` instead of a ``problem``."""
     problem: DomainError | None = None

@@ -9,7 +9,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
     find_in_books,
     in_recording_order,
 )
-from commerce_agent.application.services.orders.shortages import require_not_sold_out
+from commerce_agent.application.services.orders.shortages import counted_goods, require_not_sold_out
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.orders import (
     differences,
@@ -135,6 +135,7 @@ class ProposalReviews:
                 since = proposed.agreed_at - _USUAL_PRICE_AGE
                 earlier = await uow.proposals.orders_since(review.customer_id, since)
                 review = replace(review, differences=differences(proposed, order, earlier))
+                review = replace(review, counted_goods=await counted_goods(uow, order))
                 await _require_same_basket(uow, proposed)
                 # a change may use the units that its original holds
                 if proposed.replaces is None and not review.corrects_stock:

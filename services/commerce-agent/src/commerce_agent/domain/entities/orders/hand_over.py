@@ -1,6 +1,6 @@
 """A recorded sale whose goods leave without packing, so that staff say so afterwards."""
 
-from datetime import datetime
+from datetime import date, datetime, timedelta, tzinfo
 from uuid import UUID
 
 from commerce_agent.domain.entities.orders.fulfilment import Fulfilment
@@ -30,10 +30,51 @@ class HandOver(Fulfilment):
         return self.hand_over_proposed_at is not None
 
     @property
+    def is_hand_over_declined(self) -> bool:
+        """True if the last that is known of the goods is that staff still have them."""
+        return self.hand_over_declined_at is not None and not self.is_hand_over_proposed
+
+    @property
+    def sale_time(self) -> datetime:
+        """The time that gives a recorded sale its day: as scheduled, when ready, or as agreed."""
+        return self._planned_for or self.confirmed_at or self.created_at
+
+    @property
+    def is_due_at_hand_over(self) -> bool:
+        """True if the rest is due only because the goods are, and not on a day that was agreed."""
+        return self.due_at is not None and self.due_at == self._planned_for
+
+    @property
+    def _planned_for(self) -> datetime | None:
+        scheduled_for = self.delivery.scheduled_for if self.delivery else None
+        return scheduled_for or (self.ready.starts_at if self.ready else None)
+
+    @property
     def hand_over_gives_credit(self) -> bool:
         """True if the goods are unpaid and in the shop, and nobody has let them leave so."""
         is_unpaid = not self.status.is_paid and self.outstanding.amount > 0
         return is_unpaid and self.is_in_shop and not self.collect_later
+
+    def is_late(self, now: datetime) -> bool:
+        """Check whether it is overdue to be packed or sent."""
+        return self.is_packed and self.due_date is not None and self.due_date.is_overdue(now)
+
+    def work_day(self, now: datetime, zone: tzinfo) -> date:
+        """Return the day on which it is shown. A sale that is not packed stays on its own."""
+        if not self.is_packed:
+            return self.sale_time.astimezone(zone).date()
+        return self.due_date.work_day(now, zone) if self.due_date else now.astimezone(zone).date()
+
+    def note_goods_left(self, *, by: datetime) -> None:
+        self.left_by = by
+
+    def give_credit_at_hand_over(self, *, at: datetime, term: timedelta | None, actor: str) -> None:
+        """Let what is unpaid become a debt, due on the day that was agreed or after ``term``."""
+        if self.is_due_at_hand_over:
+            self.due_at = None
+        self.allow_collect_later(at=at, term=term, actor=actor)
+        if self.due_at is not None and self.due_at <= at:
+            self.rest_asked_at = at  # or else the hand-over would send a reminder
 
     def propose_hand_over(self, message_id: UUID, *, at: datetime) -> None:
         """Note a message that shows the hand-over. One that staff have overruled is ignored."""

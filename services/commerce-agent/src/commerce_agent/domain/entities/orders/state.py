@@ -131,6 +131,8 @@ class OrderState(Aggregate):
     """When staff last said that they still have the goods."""
     at_counter: bool = field(default=False, init=False)
     """True while it is placed and handed over in one step. Only its events store this."""
+    left_by: datetime | None = field(default=None, init=False)
+    """While staff record that the goods have left: by when they had. It is not stored."""
     is_beside_basket: bool = field(default=False, init=False)
     """True while it is placed for a customer who may keep another draft. It is not stored."""
 

@@ -117,13 +117,11 @@ def packing_days(orders: Iterable[Order], *, now: datetime, zone: tzinfo) -> lis
     by_day: dict[date, list[Order]] = {}
     for order in orders:
         if stage_of(order).is_to_pack:
-            due = order.due_date
-            day = due.work_day(now, zone) if due else now.astimezone(zone).date()
-            by_day.setdefault(day, []).append(order)
+            by_day.setdefault(order.work_day(now, zone), []).append(order)
     return [
         PackingDay(
             day=day,
-            is_overdue=any(each.due_date and each.due_date.is_overdue(now) for each in of_day),
+            is_overdue=any(order.is_late(now) for order in of_day),
             orders=of_day,
             picks=pick_list(of_day),
         )

@@ -100,6 +100,8 @@ class StockCause:
     costs: Mapping[VariantId, Money] = field(default_factory=dict)
     """What one received unit cost."""
     reason: CountReason = CountReason.CORRECTION
+    set_aside: Mapping[VariantId, int] = field(default_factory=dict)
+    """For a count of the shelf: the units of it that orders keep."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

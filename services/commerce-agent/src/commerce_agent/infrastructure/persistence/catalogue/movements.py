@@ -49,6 +49,7 @@ async def record_stock_adjustments(
     rows = [
         movement_row(tenant_id, variant_id, kind, number)
         | {"note": cause.note, "receipt_id": cause.receipt_id, "cost": costs.get(variant_id)}
+        | {"set_aside": cause.set_aside.get(variant_id)}
         for variant_id, number in added.items()
         if number
     ]

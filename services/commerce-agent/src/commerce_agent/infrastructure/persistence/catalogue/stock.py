@@ -30,6 +30,7 @@ from commerce_agent.domain.value_objects.catalogue.stock import (
 )
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.catalogue.counted_sales import CountedSales
 from commerce_agent.infrastructure.persistence.catalogue.low_stock import low_stock_events
 from commerce_agent.infrastructure.persistence.catalogue.movements import (
     movement_row,
@@ -126,6 +127,7 @@ class SqlStock(TenantStore):
         super().__init__(connection, tenant_id)
         # Netted, so that a changed order, which releases and reserves again, crosses no limit.
         self._added: Counter[VariantId] = Counter()
+        self._counted = CountedSales(connection, tenant_id)
 
     async def reserve(
         self, order: Order, *, had: Order | None = None, corrects_stock: bool = False
@@ -133,6 +135,11 @@ class SqlStock(TenantStore):
         if order.is_test and not corrects_stock:
             await self.require_available(order)
         for (sku, variant_id), wanted in await self._to_move(order):
+            kept = min(stock_used(_lines(had))[sku], wanted) if had else 0
+            # A count may have missed the units that it had, and not those that a change adds.
+            if not await self._give_counted(order, variant_id, wanted, had) and 0 < kept < wanted:
+                await self._give_counted(order, variant_id, kept, had)
+
             moved = await self._update(_RESERVE, order, variant_id, wanted)
             if moved is None:
                 supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
@@ -149,8 +156,7 @@ class SqlStock(TenantStore):
 
             await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted)
             if _differ(moved.cost, moved.own_cost):
-                kept = stock_used(_lines(had))[sku] if had else 0
-                await self._take_again(order, moved, wanted, min(kept, wanted))
+                await self._take_again(order, moved, wanted, kept)
 
     async def try_reserve(self, order: Order) -> bool:
         await self.lock(order)
@@ -173,6 +179,7 @@ class SqlStock(TenantStore):
             if moved := await self._update(_RELEASE, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RELEASED, reserved=-wanted)
                 await self._take_back(order, moved, wanted, moved.own_cost)
+                await self._withdraw_counted(order, variant_id, wanted)
 
     async def consume(self, order: Order) -> None:
         for (_, variant_id), wanted in await self._to_move(order):
@@ -186,6 +193,30 @@ class SqlStock(TenantStore):
             if moved := await self._update(_PUT_BACK, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RETURNED, on_hand=wanted)
                 await self._take_back(order, moved, wanted, moved.own_cost)
+                await self._withdraw_counted(order, variant_id, wanted)
+
+    async def already_counted(self, order: Order) -> Counter[str]:
+        counted: Counter[str] = Counter()
+        if order.is_packed:
+            return counted
+        for (sku, variant_id), wanted in await self._to_move(order):
+            if found := await self._counted.find(order, variant_id, wanted):
+                _, counted[sku] = found
+        return counted
+
+    async def give_counted(self, order: Order) -> bool:
+        given = [
+            await self._give_counted(order, variant_id, wanted)
+            for (_, variant_id), wanted in await self._to_move(order)
+        ]
+        return any(given)
+
+    async def withdraw_counted(self, order: Order) -> None:
+        if order.kind.rules.is_packed:
+            return
+        await self.lock(order)
+        for (_, variant_id), wanted in await self._to_move(order):
+            await self._withdraw_counted(order, variant_id, wanted)
 
     async def reserve_wanted(self, order: Order, order_return: Return) -> None:
         goods = _wanted(order_return)
@@ -259,6 +290,25 @@ class SqlStock(TenantStore):
                 _require(order.lines, sku, 0)
             raise VersionConflict
         return row
+
+    async def _give_counted(
+        self, order: Order, variant_id: VariantId, wanted: int, had: Order | None = None
+    ) -> bool:
+        if order.is_packed:
+            return False
+        supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
+        found = await self._counted.find(order, variant_id, wanted, had=had)
+        if found is None or supply.was_made_to_order:
+            return False
+        count, units = found
+        await self._counted.give(order, variant_id, count, units)
+        self._added[variant_id] += units
+        return True
+
+    async def _withdraw_counted(self, order: Order, variant_id: VariantId, wanted: int) -> None:
+        """Goods that come back from the customer are real, so only those that never left go."""
+        if not (order.kind.rules.is_packed or order.fulfilment_status.is_dispatched):
+            self._added[variant_id] -= await self._counted.withdraw(order, variant_id, wanted)
 
     async def _raise_count(self, order: Order, supply: Row[Any], wanted: int) -> None:
         """Add the steps that a locked supply lacks for an order, as a count by its seller."""
@@ -342,11 +392,13 @@ class SqlStock(TenantStore):
 
     async def require_available(self, order: Order) -> None:
         lines = _lines(order)
+        counted = await self.already_counted(order)
         taken: Counter[VariantId] = Counter()
         for (sku, variant_id), wanted in await self._moves(lines):
             supply = await self._supply(_SUPPLY, order, variant_id)
             if supply.track_stock and not supply.was_made_to_order:
-                _require(lines, sku, (supply.available - taken[supply.id]) // supply.steps)
+                available = supply.available + counted[sku] - taken[supply.id]
+                _require(lines, sku, available // supply.steps)
                 taken[supply.id] += wanted * supply.steps
 
     async def _update(

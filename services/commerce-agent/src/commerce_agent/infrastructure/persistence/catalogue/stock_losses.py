@@ -1,10 +1,10 @@
 """Units that a stock count lost or found again, with their cost, for the profit report."""
 
 from collections.abc import Collection
-from typing import Final
+from typing import Any, Final
 from uuid import UUID
 
-from sqlalchemy import case, exists, func, insert, select, update
+from sqlalchemy import ColumnElement, Row, Select, case, exists, func, insert, select, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.services.catalogue.average_cost import average_cost
@@ -22,13 +22,25 @@ _OF_MOVEMENT: Final = (_LOSS.tenant_id == _MOVE.tenant_id) & (_LOSS.id == _MOVE.
 _STILL_LOST: Final = select(func.sum(_LOSS.units)).where(_OF_VARIANT).scalar_subquery()
 _STILL_LOST_COST: Final = select(func.sum(_LOSS.cost)).where(_OF_VARIANT).scalar_subquery()
 _FOLLOWS_LOSS: Final = exists().where(_OF_VARIANT, _LOSS.counted_at <= _MOVE.created_at)
-_IS_COUNT: Final = (_MOVE.kind == MovementKind.COUNTED) & _MOVE.receipt_id.is_(None)
+_IS_COUNT: Final = (
+    (_MOVE.kind == MovementKind.COUNTED) & _MOVE.receipt_id.is_(None) & _MOVE.explains.is_(None)
+)
+_LATER: Final = stock_movements.alias("later").c
+_EXPLAINS: Final = (
+    (_LATER.tenant_id == _MOVE.tenant_id)
+    & (_LATER.variant_id == _MOVE.variant_id)
+    & _LATER.order_id.is_(None)
+    & (_LATER.explains == _MOVE.id)
+)
+_SOLD: Final = select(func.coalesce(func.sum(_LATER.on_hand), 0)).where(_EXPLAINS).scalar_subquery()
+_MISSING: Final = func.greatest(-_MOVE.on_hand - _SOLD, 0)
+"""The units that a count took off, without those of sales that were recorded afterwards."""
 
 LOST_UNITS: Final = func.coalesce(select(_LOSS.units).where(_OF_MOVEMENT).scalar_subquery(), 0)
 """The units that a movement has recorded as lost, or negative, as found."""
 UNEXPLAINED_UNITS: Final = case(
     (~_IS_COUNT | exists().where(_OF_MOVEMENT), 0),
-    (_MOVE.on_hand < 0, -_MOVE.on_hand),
+    (_MOVE.on_hand < 0, _MISSING),
     (_FOLLOWS_LOSS, -func.least(_MOVE.on_hand, _STILL_LOST)),
     else_=0,
 )
@@ -50,35 +62,77 @@ async def record_losses(
         await _record_loss(connection, tenant, movement_id)
 
 
+async def revise_loss(
+    connection: AsyncConnection, tenant: TenantId, count_id: UUID, *, movement_id: UUID
+) -> None:
+    """Make a count's loss what it is now that a movement explains it, at the loss's own cost."""
+    revisions = stock_losses.alias("revisions").c
+    revised = select(func.coalesce(func.sum(revisions.units), 0)).where(
+        _EXPLAINS, revisions.tenant_id == tenant, revisions.id == _LATER.id
+    )
+    first = stock_losses.alias("first")
+    query = (
+        _select_count(tenant, count_id, _MISSING - first.c.units - revised.scalar_subquery())
+        .add_columns(first.c.units.label("lost"), first.c.cost.label("lost_cost"))
+        .join(first, (first.c.tenant_id == tenant) & (first.c.id == _MOVE.id))
+        .where(first.c.units > 0)
+    )
+    count = (await connection.execute(query)).first()
+    if count is None:
+        return
+
+    units = max(count.units, -count.still_lost)  # a later count may have found them again
+    cost = divide_half_up(count.lost_cost * abs(units), count.lost)
+    if units:
+        await _book(connection, tenant, movement_id, count, units, cost if units > 0 else -cost)
+
+
 async def _record_loss(connection: AsyncConnection, tenant: TenantId, movement_id: UUID) -> None:
-    query = select(
-        *_MOVE["variant_id", "created_at"],
-        *variants.c["cost", "on_hand", "reserved"],
-        UNEXPLAINED_UNITS.label("units"),
-        _STILL_LOST.label("still_lost"),
-        _STILL_LOST_COST.label("still_lost_cost"),
-    ).join_from(stock_movements, variants)
-    query = query.where(_MOVE.tenant_id == tenant, _MOVE.id == movement_id)
-    count = (await connection.execute(query)).one()
+    count = (await connection.execute(_select_count(tenant, movement_id, UNEXPLAINED_UNITS))).one()
     if not count.units:
         return
 
     cost = count.units * (count.cost or 0)
     if count.units < 0:  # found units are worth what they were lost at
-        found = -count.units
-        cost = -divide_half_up(int(count.still_lost_cost) * found, count.still_lost)
-        available = count.on_hand - count.reserved
-        if cost and count.cost is not None and available >= found:
-            unit_cost = divide_half_up(-cost, found)
-            average = average_cost(available - found, count.cost, added=found, added_cost=unit_cost)
-            variant = update(variants).filter_by(tenant_id=tenant, id=count.variant_id)
-            await connection.execute(variant.values(cost=average))
+        cost = -divide_half_up(int(count.still_lost_cost) * -count.units, count.still_lost)
+    await _book(connection, tenant, movement_id, count, count.units, cost)
+
+
+def _select_count(
+    tenant: TenantId, movement_id: UUID, units: ColumnElement[Any]
+) -> Select[*tuple[Any, ...]]:
+    query = select(
+        *_MOVE["variant_id", "created_at"],
+        *variants.c["cost", "on_hand", "reserved"],
+        units.label("units"),
+        _STILL_LOST.label("still_lost"),
+        _STILL_LOST_COST.label("still_lost_cost"),
+    ).join_from(stock_movements, variants)
+    return query.where(_MOVE.tenant_id == tenant, _MOVE.id == movement_id)
+
+
+async def _book(
+    connection: AsyncConnection,
+    tenant: TenantId,
+    movement_id: UUID,
+    count: Row[Any],
+    units: int,
+    cost: int,
+) -> None:
+    """Record a loss. Units that are no longer lost enter the average cost at their own."""
+    found = -units
+    available = count.on_hand - count.reserved
+    if cost and count.cost is not None and available >= found > 0:
+        unit_cost = divide_half_up(-cost, found)
+        average = average_cost(available - found, count.cost, added=found, added_cost=unit_cost)
+        variant = update(variants).filter_by(tenant_id=tenant, id=count.variant_id)
+        await connection.execute(variant.values(cost=average))
 
     loss = insert(stock_losses).values(
         tenant_id=tenant,
         id=movement_id,
         variant_id=count.variant_id,
-        units=count.units,
+        units=units,
         cost=cost,
         counted_at=count.created_at,
     )

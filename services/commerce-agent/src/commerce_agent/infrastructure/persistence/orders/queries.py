@@ -52,6 +52,7 @@ from commerce_agent.infrastructure.persistence.orders.conditions import (
 )
 from commerce_agent.infrastructure.persistence.orders.debts import IS_DEBT
 from commerce_agent.infrastructure.persistence.orders.facts import read_facts
+from commerce_agent.infrastructure.persistence.orders.recorded_sales import IS_FOR_TODAY
 from commerce_agent.infrastructure.persistence.orders.repository import (
     read_orders,
     select_replacement,
@@ -129,6 +130,8 @@ async def order_conditions(
         start = _moment(which.first_day or _FIRST_DAY, time.min, zone)
         end = _moment(which.last_day or _LAST_DAY, time.max, zone)
         conditions.append(orders.c.confirmed_at.between(start, end))
+    if which.recorded_today:
+        conditions.append(IS_FOR_TODAY)
     if which.due_day:
         conditions.append(is_due_on(tenant_id, which.due_day))
     if search := which.search.replace("\0", "").strip().removeprefix("#"):

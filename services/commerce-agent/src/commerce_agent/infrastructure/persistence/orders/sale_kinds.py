@@ -9,6 +9,7 @@ from typing import Final
 
 from sqlalchemy import ColumnElement, FromClause, and_, false, or_, true
 
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 
@@ -38,4 +39,7 @@ def counts_as_sale_sql(alias: str) -> str:
 
 COUNTS_AS_SALE: Final = of_kind(lambda kind: kind.rules.counts_as_sale)
 EXPIRES: Final = of_kind(lambda kind: kind.rules.expires)
-IS_PACKED: Final = of_kind(lambda kind: kind.rules.is_packed)
+IS_PACKED: Final = of_kind(lambda kind: kind.rules.is_packed) | (
+    orders.c.fulfilment_status != FulfilmentStatus.UNFULFILLED
+)
+"""As `Order.is_packed`."""

@@ -1,6 +1,6 @@
 """SQL read queries for proposals."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Final
@@ -109,6 +109,11 @@ class SqlProposalQueries(SqlQueries):
     ) -> Mapping[UUID, QuotedMessage]:
         """Read the messages that proposals quote, without those that were deleted."""
         ids = [each for proposal in shown for each in proposal.quoted_ids]
+        return await self.messages(tenant_id, ids)
+
+    async def messages(
+        self, tenant_id: TenantId, ids: Collection[UUID]
+    ) -> Mapping[UUID, QuotedMessage]:
         if not ids:
             return {}
         transcript = messages.c.content["transcript"]["text"].astext
@@ -121,9 +126,10 @@ class SqlProposalQueries(SqlQueries):
             messages.c.tenant_id == tenant_id,
             messages.c.id.in_(ids),
             messages.c.revoked_at.is_(None),
+            self._visibility.allows(messages),
         )
         sent = select(sends.c.id, false(), sends.c.body, sends.c.created_at).where(
-            sends.c.tenant_id == tenant_id, sends.c.id.in_(ids)
+            sends.c.tenant_id == tenant_id, sends.c.id.in_(ids), self._visibility.allows(sends)
         )
         rows = (await self._execute(tenant_id, union_all(stored, sent))).mappings()
         return {row["id"]: from_row(QuotedMessage, row) for row in rows}

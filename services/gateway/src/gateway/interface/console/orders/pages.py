@@ -71,6 +71,7 @@ async def _order_filter(
     due: date | None = None,
     search: Search = "",
     cash: bool = False,
+    recorded_today: bool = False,
     tests: bool = False,
     tab: OrderTab | None = None,
 ) -> OrderFilter:
@@ -94,6 +95,7 @@ async def _order_filter(
         due_day=due,
         search=search,
         awaits_cash=cash,
+        recorded_today=recorded_today,
         cash_in_statuses=True,
         include_tests=tests or bool(customer or search.strip()),
         only_tests=tests,

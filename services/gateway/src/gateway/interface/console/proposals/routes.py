@@ -46,6 +46,7 @@ from gateway.interface.console.orders.shortages import (
 )
 from gateway.interface.console.pricing.fields import parse_positive
 from gateway.interface.console.proposals.cards import load_cards
+from gateway.interface.console.proposals.hand_overs import load_hand_overs
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.errors import error_message
@@ -98,6 +99,7 @@ async def proposals_page(
         "console/proposals/page.html",
         page=page,
         chats=chats,
+        hand_overs=await load_hand_overs(view),
         overdue_chats=await queries.overdue_chats(view.tenant_id),
         reading=await queries.reading_state(view.tenant_id),
         has_demo_model=(await setup.queries.demo_parts(view.tenant_id)).demo_model,

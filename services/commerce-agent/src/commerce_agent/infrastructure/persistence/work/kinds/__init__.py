@@ -28,12 +28,14 @@ from commerce_agent.infrastructure.persistence.work.kinds.money import (
 from commerce_agent.infrastructure.persistence.work.kinds.orders import (
     APPROVALS,
     FAILED_BOOKINGS,
+    HAND_OVERS,
     LATER_ORDERS,
     PARCELS,
     PICK_UPS,
     REQUESTS,
     RETURNS,
     TO_PREPARE,
+    TODAYS_SALES,
 )
 from commerce_agent.infrastructure.persistence.work.kinds.tickets import TICKETS
 
@@ -46,6 +48,7 @@ __all__ = [
     "DEALS",
     "DEBTS",
     "FAILED_BOOKINGS",
+    "HAND_OVERS",
     "KINDS",
     "LATER_ORDERS",
     "LATE_PAYOUTS",
@@ -59,6 +62,7 @@ __all__ = [
     "REQUESTS",
     "RETURNS",
     "TICKETS",
+    "TODAYS_SALES",
     "TO_PREPARE",
     "TRANSFERS",
     "UNPAID_SALES",
@@ -69,6 +73,6 @@ KINDS: Final = (
     *(PROOFS, TRANSFERS, PAYMENT_QUESTIONS, REQUESTS),
     *(FAILED_BOOKINGS, TO_PREPARE, PARCELS, PICK_UPS),
     *(RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS, TICKETS),
-    *(PROPOSALS, LATER_ORDERS, CASH, UNPAID_SALES),
+    *(PROPOSALS, HAND_OVERS, TODAYS_SALES, LATER_ORDERS, CASH, UNPAID_SALES),
 )
 """In the order of Home."""

@@ -17,6 +17,12 @@ from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.orders.packing import waiting_orders
+from commerce_agent.infrastructure.persistence.orders.recorded_sales import (
+    IS_FOR_TODAY,
+    IS_LISTED,
+    IS_PROPOSED,
+)
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import IS_PACKED
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.tables import WAITS_FOR_STAFF, returns
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
@@ -127,6 +133,7 @@ def _to_pack(which: PackingFilter, *where: ColumnElement[bool]) -> Select[*tuple
         *where,
         _waits_in_packing(which),
         ~_HAS_FAILED_BOOKING,
+        ~IS_PROPOSED,
         opened_at=orders.c.confirmed_at,
         due_at=_PACK_BY,
         is_test=orders.c.is_test,
@@ -136,7 +143,7 @@ def _to_pack(which: PackingFilter, *where: ColumnElement[bool]) -> Select[*tuple
 
 TO_PREPARE: Final = WorkKind(
     name="to_prepare",
-    items=_to_pack(TODAYS_ORDERS, _SERVES_AT_ONCE),
+    items=_to_pack(TODAYS_ORDERS, IS_PACKED, _SERVES_AT_ONCE),
     english=Wording("Orders to prepare", "Customers are waiting for them."),
     indonesian=Wording("Pesanan perlu disiapkan", "Pelanggan sedang menunggu."),
     icon="orders",
@@ -150,7 +157,7 @@ TO_PREPARE: Final = WorkKind(
 
 PARCELS: Final = WorkKind(
     name="parcels",
-    items=_to_pack(PACKING_GROUPS[PackingGroup.READY], ~_SERVES_AT_ONCE),
+    items=_to_pack(PACKING_GROUPS[PackingGroup.READY], IS_PACKED, ~_SERVES_AT_ONCE),
     english=Wording("Parcels to pack", "Print labels and ship them together."),
     indonesian=Wording("Paket yang perlu dikemas", "Cetak label dan kirim sekaligus."),
     icon="print",
@@ -162,13 +169,52 @@ PARCELS: Final = WorkKind(
 
 PICK_UPS: Final = WorkKind(
     name="pick_ups",
-    items=_to_pack(PACKING_GROUPS[PackingGroup.PICK_UP], ~_SERVES_AT_ONCE),
+    items=_to_pack(PACKING_GROUPS[PackingGroup.PICK_UP], IS_PACKED, ~_SERVES_AT_ONCE),
     english=Wording("Orders for pick-up", "Prepare them, and hand them over at the shop."),
     indonesian=Wording("Pesanan yang akan diambil", "Siapkan, lalu serahkan di toko."),
     icon="shop",
     item_url="/console/orders/{id}",
     list_url="/console/packing?group=pick_up",
     alert=AlertKind.ORDER_PAID,
+    keeps_customer_waiting=False,
+)
+
+HAND_OVERS: Final = WorkKind(
+    name="hand_overs",
+    items=items_of(
+        orders,
+        IS_LISTED,
+        opened_at=orders.c.confirmed_at,
+        is_test=orders.c.is_test,
+        alerts=Alerts.NONE,
+    ),
+    english=Wording("Sales to mark as handed over", "One tap closes them all."),
+    indonesian=Wording("Penjualan perlu ditandai diterima", "Satu ketukan menutup semuanya."),
+    icon="check",
+    item_url="/console/proposals",
+    list_url="/console/proposals",
+    badge="proposals",
+    right=Right.MANAGE_ORDERS,
+    needs_chats=True,
+    keeps_customer_waiting=False,
+)
+
+TODAYS_SALES: Final = WorkKind(
+    name="todays_sales",
+    items=items_of(
+        orders,
+        IS_FOR_TODAY,
+        opened_at=orders.c.confirmed_at,
+        is_test=orders.c.is_test,
+        alerts=Alerts.NONE,
+    ),
+    english=Wording("Recorded sales for today", "In the evening, one tap closes them."),
+    indonesian=Wording("Penjualan tercatat untuk hari ini", "Malam nanti, tutup sekali ketuk."),
+    icon="shop",
+    item_url="/console/orders/{id}",
+    list_url="/console/orders?recorded_today=true",
+    is_upcoming=True,
+    right=Right.MANAGE_ORDERS,
     keeps_customer_waiting=False,
 )
 

@@ -1,0 +1,124 @@
+"""Gives a recorded sale the units that a later count has taken off, so that they leave once.
+
+The units come back in a movement that ``explains`` the count, and the order then moves them as any
+order does. If they turn out not to have left, a second such movement takes them off again.
+"""
+
+from collections.abc import Sequence
+from typing import Any, Final
+from uuid import UUID
+
+from sqlalchemy import Row, exists, func, insert, select, update
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.orders.counted_sales import Count, departure_of, find_counted
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
+from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.catalogue.movements import movement_row
+from commerce_agent.infrastructure.persistence.catalogue.stock_losses import revise_loss
+from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
+from commerce_agent.infrastructure.persistence.tables import products, variants
+from shared.persistence.tables import tenants
+
+_MOVE: Final = stock_movements.c
+_OTHER: Final = stock_movements.alias("other").c
+_OF_SAME_VARIANT: Final = (_OTHER.tenant_id == _MOVE.tenant_id) & (
+    _OTHER.variant_id == _MOVE.variant_id
+)
+_IS_FIRST: Final = ~exists().where(
+    _OF_SAME_VARIANT, _OTHER.order_id.is_(None), _OTHER.created_at < _MOVE.created_at
+)
+_SETS_COUNT: Final = (
+    _MOVE.kind.in_([MovementKind.COUNTED, MovementKind.IMPORTED])
+    & _MOVE.receipt_id.is_(None)
+    & _MOVE.corrected_for.is_(None)
+)
+
+
+class CountedSales(TenantStore):
+    """A part of `SqlStock`, which locks a variant before it changes one here."""
+
+    async def find(
+        self, order: Order, variant_id: VariantId, units: int, *, had: Order | None = None
+    ) -> tuple[Count, int] | None:
+        """Apply `find_counted` to the counts for which the order has not been given units yet."""
+        zone = select(tenants.c.timezone).where(tenants.c.id == self._tenant_id)
+        timezone = (await self._connection.execute(zone)).scalar_one()
+        departure = departure_of(order, timezone, had=had)
+
+        rows = await self._adjustments(order, variant_id, _MOVE.created_at > departure.earliest)
+        own = [row for row in rows if row.explains and row.corrected_for == order.id]
+        is_given = sum(row.on_hand for row in own) > 0
+        newer = rows[rows.index(own[-1]) :] if is_given else rows
+        counts = [
+            _to_count(row, rows)
+            for row in newer
+            # A new product's first stock says nothing of a sale from before it was entered.
+            if row.sets_count and not (row.is_first and row.entered_at > departure.earliest)
+        ]
+        return find_counted(units, departure, counts)
+
+    async def give(self, order: Order, variant_id: VariantId, count: Count, units: int) -> None:
+        await self._explain(order, variant_id, count.id, units)
+
+    async def withdraw(self, order: Order, variant_id: VariantId, units: int) -> int:
+        """Take off again up to this many of the units that the order was given. Returns how many.
+
+        A later count of the shelf has settled them. Units that were sold since stay sold.
+        """
+        rows = await self._adjustments(order, variant_id, _MOVE.created_at > order.created_at)
+        own = [row for row in rows if row.explains and row.corrected_for == order.id]
+        if not own:
+            return 0
+
+        later_counts = [row for row in rows[rows.index(own[-1]) :] if row.sets_count]
+        if later_counts and later_counts[-1].set_aside:
+            return 0
+        given = sum(row.on_hand for row in own if row.explains == own[-1].explains)
+        units = min(units, given, own[-1].available)
+        if units > 0:
+            await self._explain(order, variant_id, own[-1].explains, -units)
+        return max(units, 0)
+
+    async def _adjustments(
+        self, order: Order, variant_id: VariantId, *where: Any
+    ) -> list[Row[Any]]:
+        """Read a variant's movements that no order made, oldest first."""
+        held_since = select(func.min(_OTHER.created_at)).where(
+            _OTHER.tenant_id == self._tenant_id, _OTHER.order_id == order.id
+        )
+        query = (
+            select(
+                *_MOVE["id", "created_at", "on_hand", "set_aside", "explains", "corrected_for"],
+                _SETS_COUNT.label("sets_count"),
+                _IS_FIRST.label("is_first"),
+                (_MOVE.created_at > held_since.scalar_subquery()).label("was_held"),
+                products.c.created_at.label("entered_at"),
+                (variants.c.on_hand - variants.c.reserved).label("available"),
+            )
+            .join_from(stock_movements, variants)
+            .join_from(variants, products)
+            .where(_MOVE.tenant_id == self._tenant_id, _MOVE.variant_id == variant_id)
+            .where(_MOVE.order_id.is_(None), variants.c.track_stock, *where)
+            .order_by(_MOVE.created_at, _MOVE.id)
+        )
+        return list(await self._connection.execute(query))
+
+    async def _explain(
+        self, order: Order, variant_id: VariantId, count_id: UUID, units: int
+    ) -> None:
+        change = update(variants).filter_by(tenant_id=self._tenant_id, id=variant_id)
+        await self._connection.execute(change.values(on_hand=variants.c.on_hand + units))
+        row = movement_row(self._tenant_id, variant_id, MovementKind.COUNTED, units)
+        row |= {"corrected_for": order.id, "explains": count_id}
+        await self._connection.execute(insert(stock_movements), row)
+        await revise_loss(self._connection, self._tenant_id, count_id, movement_id=row["id"])
+
+
+def _to_count(row: Row[Any], rows: Sequence[Row[Any]]) -> Count:
+    explained = sum(other.on_hand for other in rows if other.explains == row.id)
+    set_aside = (row.set_aside or 0) - explained if row.was_held else None
+    return Count(
+        id=row.id, at=row.created_at, missing=-row.on_hand - explained, set_aside=set_aside
+    )

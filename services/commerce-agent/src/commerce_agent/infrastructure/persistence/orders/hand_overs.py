@@ -1,0 +1,37 @@
+"""SQL for the recorded sales that wait for staff to say that they were handed over."""
+
+from collections.abc import Collection, Sequence
+from typing import Final
+
+from sqlalchemy import select
+
+from commerce_agent.application.queries.order_queries import OrderOverview
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.orders.queries import overviews_of
+from commerce_agent.infrastructure.persistence.orders.recorded_sales import (
+    IS_LISTED,
+    IS_PROPOSED,
+    SALE_TIME,
+)
+from commerce_agent.infrastructure.persistence.orders.repository import read_orders
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from shared.kernel.ids import TenantId
+from shared.persistence.unit_of_work import Transaction
+
+MAX_LISTED: Final = 100
+
+
+class SqlHandOverQueries(SqlQueries):
+    async def list(
+        self, tenant_id: TenantId, *, among: Collection[OrderId] | None = None
+    ) -> Sequence[OrderOverview]:
+        """List up to `MAX_LISTED` sales, oldest first. Those that staff still have come last."""
+        is_kept = orders.c.hand_over_declined_at.is_not(None) & ~IS_PROPOSED
+        query = select(orders).where(orders.c.tenant_id == tenant_id, IS_LISTED)
+        if among is not None:
+            query = query.where(orders.c.id.in_(among))
+        query = query.order_by(is_kept, SALE_TIME, orders.c.id).limit(MAX_LISTED)
+        async with Transaction(self._database, tenant_id) as tx:
+            found = await read_orders(tx.connection, tenant_id, query)
+            return await overviews_of(tx.connection, tenant_id, found)

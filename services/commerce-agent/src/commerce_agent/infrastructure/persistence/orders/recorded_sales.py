@@ -1,0 +1,50 @@
+"""SQL conditions that say whether the day of a recorded sale has come or passed."""
+
+from datetime import timedelta
+from typing import Final
+
+from sqlalchemy import DateTime, Time, and_, case, cast, func, or_, select, text
+
+from commerce_agent.domain.value_objects.delivery import END_OF_DAY
+from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
+from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import IS_PACKED, of_kind
+from commerce_agent.infrastructure.persistence.orders.tables import IS_UNDELIVERED, orders
+from shared.channels.waiting_sql import HAS_WAITING_REQUEST
+from shared.persistence.tables import tenants
+
+_EVENING: Final = timedelta(hours=17)
+"""From then, a day counts as passed, so that an owner closes today's sales on today's visit."""
+
+_ZONE: Final = (
+    select(tenants.c.timezone)
+    .where(tenants.c.id == orders.c.tenant_id)
+    .correlate(orders)
+    .scalar_subquery()
+)
+_NOW: Final = select(func.platform_now()).scalar_subquery()
+_SCHEDULED_FOR: Final = cast(orders.c.delivery["scheduled_for"].astext, DateTime(timezone=True))
+SALE_TIME: Final = func.coalesce(_SCHEDULED_FOR, orders.c.ready_at, orders.c.confirmed_at)
+"""As `Order.sale_time`."""
+_DAY_START: Final = func.date_trunc("day", SALE_TIME, _ZONE, type_=DateTime(timezone=True))
+_HAS_HOUR: Final = cast(func.timezone(_ZONE, _SCHEDULED_FOR), Time) != END_OF_DAY
+_PASSED_AT: Final = case(
+    (_HAS_HOUR, func.greatest(_SCHEDULED_FOR, _DAY_START + _EVENING)),
+    # What is agreed in the evening often leaves on the next day.
+    (orders.c.confirmed_at > _DAY_START + _EVENING, _DAY_START + timedelta(days=1)),
+    else_=_DAY_START + _EVENING,
+)
+
+_AWAITS_HAND_OVER: Final = and_(
+    of_kind(lambda kind: kind is SaleKind.RECORDED),
+    text(IS_UNDELIVERED),
+    ~IS_CONFIRMED | orders.c.called_off.is_(None),
+    text(f"({HAS_WAITING_REQUEST}) is not true"),  # staff decide that first
+)
+IS_PROPOSED: Final = orders.c.hand_over_proposed_at.is_not(None)
+IS_LISTED: Final = _AWAITS_HAND_OVER & or_(IS_PROPOSED, ~IS_PACKED & (_PASSED_AT <= _NOW))
+"""A sale that a reading has proposed, or whose day has passed without packing."""
+IS_FOR_TODAY: Final = and_(
+    _AWAITS_HAND_OVER, ~IS_PROPOSED, ~IS_PACKED, _DAY_START <= _NOW, _PASSED_AT > _NOW
+)
+"""A sale whose day has begun, until it `IS_LISTED`."""

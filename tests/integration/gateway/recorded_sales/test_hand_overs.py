@@ -1,0 +1,232 @@
+"""A recorded sale is no packing work. Once its day has passed, one tap closes it."""
+
+import asyncio
+from datetime import timedelta
+
+import pytest
+from playwright.async_api import expect
+from sqlalchemy import select
+
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.infrastructure.persistence.orders.sale_kinds import of_kind
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from shared.kernel.clock import utc_now
+from tests.support.browser import open_browser
+from tests.support.console import PHONE, page_problems
+from tests.support.gateway.console import console_member, text_of
+from tests.support.gateway.corrections import rupiah
+from tests.support.gateway.packing import ADDRESS
+from tests.support.gateway.served import served
+from tests.support.gateway.work import lines_of
+
+PAGE = "/console/proposals"
+LISTED = "Sales to mark as handed over"
+DAY = timedelta(days=1)
+
+
+def pick_up(at):
+    return Delivery(method=DeliveryMethod.PICK_UP, scheduled_for=at)
+
+
+async def past_sale(stall, **fields):
+    now = utc_now()
+    return await stall.recorded(
+        **{"agreed_at": now - 4 * DAY, "delivery": pick_up(now - 2 * DAY)} | fields
+    )
+
+
+async def stages(stall, *sales):
+    return [(await stall.order(sale))["fulfilment_status"] for sale in sales]
+
+
+@pytest.mark.quick
+async def test_one_tap_closes_paid_and_unpaid_sales_without_a_message(http, stall, owner):
+    await stall.must("PUT", "/follow-up-rules/order_rating", {"enabled": True, "delay_minutes": 60})
+    parcel = Delivery(method=DeliveryMethod.SHIPPING, address=ADDRESS)
+    sales = [
+        await stall.pay(await past_sale(stall, notify=True)),
+        await past_sale(stall, notify=True, pay_by=utc_now() - DAY),
+        await past_sale(stall, payment_method=PaymentMethod.CASH),
+        await past_sale(stall, payment_method=PaymentMethod.COD, delivery=parcel),
+        await past_sale(stall, on_credit=True),
+    ]
+    await stall.news()
+    home = await text_of(http, "/console/home", owner)
+    assert lines_of(home)[LISTED] == 5
+    assert "overdue" not in home
+    assert "Overdue" not in await text_of(http, "/console/orders?tab=to_send", owner)
+    assert "Nothing to record" not in await text_of(http, PAGE, owner)
+    form = await stall.evening_form(owner)
+
+    await asyncio.gather(stall.tap_list(owner, form), stall.tap_list(owner, form))
+
+    assert await stall.tap_list(owner, form) == "Nothing was changed."
+    assert await stages(stall, *sales) == ["delivered"] * 5
+    assert await stall.stock("GAMIS-M") == [(45, 0)]
+    query = "SELECT count(*) FROM orders WHERE tenant_id = $1 AND is_on_credit"
+    assert await stall.db.fetchval(query, stall.shop.id) == 4
+    assert await stall.news() == []
+    assert not await stall.db.fetch("SELECT FROM follow_ups WHERE tenant_id = $1", stall.shop.id)
+    assert not (await stall.order(sales[0]))["is_silent"]
+    assert "Nothing to record" in await text_of(http, PAGE, owner)
+    # Only the day that she named has passed.
+    assert lines_of(await text_of(http, "/console/home", owner))["Overdue payments"] == 1
+
+
+async def test_the_rest_of_a_deposit_is_not_late_because_the_goods_have_left(http, stall, owner):
+    now = await stall.move_to_hour(20)
+    sale = await stall.recorded(delivery=pick_up(now + DAY))
+    await stall.pay(sale, 40_000)
+    await stall.reads_hand_over(sale)
+
+    await stall.tap_list(owner)
+
+    query = "SELECT due_at FROM orders WHERE id = $1"
+    assert await stall.db.fetchval(query, sale["id"]) > now + 6 * DAY
+    assert await stall.state(sale) == ("confirmed", 40_000, 60_000)
+
+
+@pytest.mark.parametrize(("hour", "listed"), [(14, []), (19, ["noon", "day", "morning"])])
+async def test_todays_sales_are_listed_from_the_evening(http, stall, owner, hour, listed):
+    now = await stall.move_to_hour(hour)
+    morning = now.replace(hour=9)
+    times = {
+        "morning": None,
+        "noon": now.replace(hour=12),
+        "day": now.replace(hour=23, minute=59, second=0, microsecond=0),
+        "night": now.replace(hour=22),
+        "tomorrow": now + DAY,
+    }
+    ids = {
+        name: (await stall.recorded(agreed_at=morning, delivery=pick_up(at)))["id"]
+        for name, at in times.items()
+    }
+    await stall.recorded(agreed_at=now)
+
+    assert set((await stall.evening_form(owner))["ticked"]) == {ids[name] for name in listed}
+    home = lines_of(await text_of(http, "/console/home", owner))
+    assert home["Recorded sales for today"] == 5 - len(listed)
+    today = await text_of(http, "/console/orders?recorded_today=true", owner)
+    assert (ids["night"] in today, ids["tomorrow"] in today) == (True, False)
+
+
+async def test_a_sale_that_she_packs_is_packing_work(http, stall, owner):
+    sale = await stall.pay(await past_sale(stall))
+    assert sale["number"] in await text_of(http, "/console/packing?group=pick_up", owner)
+
+    await stall.must("POST", f"/orders/{sale['id']}/prepare", {})
+
+    home = await text_of(http, "/console/home", owner)
+    assert lines_of(home) == {"Orders for pick-up": 1}
+    assert "1 overdue" in home
+
+    await stall.reads_hand_over(sale)
+    assert "overdue" not in await text_of(http, "/console/home", owner)
+    await stall.tap_list(owner)
+    assert await stages(stall, sale) == ["delivered"]
+
+
+async def test_an_unticked_sale_waits_for_her_own_tick(stall, owner):
+    gone = await past_sale(stall)
+    kept = await past_sale(stall)
+    stale = await stall.evening_form(owner)
+
+    said = await stall.tap_list(owner, stale | {"ticked": [gone["id"]]})
+
+    assert said == "Handed over: 1. Still with you: 1."
+    await stall.reads_hand_over(kept, at=utc_now() - DAY)
+    assert await stall.evening_form(owner) == {"listed": [], "ticked": []}
+    await stall.tap_list(owner, stale)
+    assert await stages(stall, gone, kept) == ["delivered", "unfulfilled"]
+
+    await stall.tap_list(owner, {"ticked_again": [kept["id"]]})
+    assert await stages(stall, kept) == ["delivered"]
+
+
+async def test_a_reading_lists_a_sale_before_its_day_with_the_words(http, stall, owner):
+    sale = await stall.recorded(delivery=pick_up(utc_now() + 3 * DAY))
+    others = [await stall.paid(), await stall.recorded(is_handed_over=True)]
+    for order in (sale, *others):
+        await stall.reads_hand_over(order, "tumpengnya <cantik>")
+    await stall.reads_hand_over(sale, "sekali lagi")
+
+    assert (await stall.evening_form(owner))["ticked"] == [sale["id"]]
+    page = await text_of(http, PAGE, owner)
+    assert "tumpengnya &lt;cantik&gt;" in page
+    assert "sekali lagi" not in page
+    assert await stages(stall, sale) == ["unfulfilled"]
+
+
+async def test_a_stale_tap_leaves_what_has_changed(stall, owner):
+    cancelled, asked, chat_order = (
+        await past_sale(stall),
+        await past_sale(stall),
+        await stall.paid(),
+    )
+    form = await stall.evening_form(owner)
+    form["ticked"].append(chat_order["id"])
+    await stall.must("POST", f"/orders/{cancelled['id']}/cancel", {})
+    await stall.pay(asked)
+    await stall.asks(asked, stall.line("GAMIS-M", 2))
+
+    assert await stall.tap_list(owner, form) == "Nothing was changed."
+    assert await stages(stall, cancelled, asked, chat_order) == ["unfulfilled"] * 3
+
+
+async def test_an_agent_closes_only_what_gives_no_credit(http, stall):
+    _, agent = await console_member(stall.db, stall.shop, "agent")
+    paid = await stall.pay(await past_sale(stall))
+    unpaid = await past_sale(stall)
+
+    forged = {"ticked": [unpaid["id"]]}
+    response = await http.post(f"{PAGE}/hand-overs", data=forged, headers=agent)
+    await stall.tap_list(agent)
+
+    assert response.status_code == 403
+    assert await stages(stall, paid, unpaid) == ["delivered", "unfulfilled"]
+
+
+async def test_sql_finds_each_order_under_its_own_kind(stall):
+    staff, chat, recorded = await stall.placed(), await stall.placed(), await stall.recorded()
+    await stall.db.execute("UPDATE orders SET asked_in = id WHERE id = $1", chat["id"])
+    address = f"/customers/{stall.customer}/opening-balances"
+    debt = await stall.must("POST", address, {"amount": rupiah(50_000)})
+    expected = {
+        SaleKind.STAFF: staff,
+        SaleKind.CHAT: chat,
+        SaleKind.RECORDED: recorded,
+        SaleKind.OPENING_BALANCE: debt,
+    }
+
+    async with stall.uow(stall.shop.id) as uow:
+        for kind, order in expected.items():
+            query = select(orders.c.id).where(of_kind({kind}.__contains__))
+            (found,) = await uow.tx.connection.scalars(query)
+            assert (str(found), (await uow.orders.get(found)).kind) == (order["id"], kind)
+
+
+@pytest.mark.browser
+async def test_her_untick_outlasts_a_refresh_on_a_phone(stall, owner, tmp_path):
+    gone = await stall.pay(await past_sale(stall))
+    kept = await past_sale(stall)
+    await stall.reads_hand_over(gone)
+    async with open_browser() as browser, served(stall.db, media_dir=tmp_path) as url:
+        context = await browser.new_context(viewport=PHONE, locale="id", service_workers="block")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        await page.goto(url + PAGE)
+        assert not await page_problems(page)
+        await page.locator(f"[name=ticked][value='{kept['id']}']").uncheck()
+
+        await past_sale(stall, delivery=pick_up(utc_now() - 3 * DAY))
+        await page.evaluate("document.dispatchEvent(new CustomEvent('live:changed', {detail: {}}))")
+        await expect(page.locator("[name=ticked]")).to_have_count(3)
+        await page.get_by_role("button", name="Tandai sudah diterima").click()
+
+        await expect(page.locator("[name=ticked]")).to_have_count(0)
+        await expect(page.locator("[name=ticked_again]")).not_to_be_checked()
+
+    assert await stages(stall, gone, kept) == ["delivered", "unfulfilled"]
