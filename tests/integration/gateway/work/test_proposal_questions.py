@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 from html import unescape
 from json import loads
+from uuid import UUID
 
 import pytest
 import pytest_asyncio
@@ -20,6 +21,7 @@ from tests.support.gateway.orders import OrdersApi
 from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.proposals import PAGE, rp
 from tests.support.gateway.proposals import sale as sale
+from tests.support.gateway.work import lines_of, send_proof
 
 _BUTTON = re.compile(r'<button class="button ([^"]*)"([^>]*)>\s*<span>(.*?)</span>', re.DOTALL)
 
@@ -37,13 +39,15 @@ async def buttons(sale, proposal):
     found = {}
     for style, attributes, label in _BUTTON.findall(card):
         values = re.search(r'hx-vals="([^"]*)"', attributes)
-        found[" ".join(label.split())] = style.strip(), values and loads(unescape(values[1]))
+        target = re.search(f'hx-post="{PAGE}/([^/]*)/([^"]*)"', attributes)
+        request = target and (target.groups(), loads(unescape(values[1])) if values else {})
+        found[" ".join(label.split())] = style.strip(), request
     return found
 
 
 async def press(sale, proposal, label):
-    _, values = (await buttons(sale, proposal))[label]
-    return await sale.tap(proposal, **values)
+    _, (target, values) = (await buttons(sale, proposal))[label]
+    return await sale.tap(*target, **values)
 
 
 async def refusal_over_rest(sale, proposal):
@@ -255,6 +259,52 @@ async def test_the_money_of_a_dismissed_order_stays_on_the_page(sale):
 
     assert await sale.stored("proposals", "status") == ["dismissed", "withdrawn", "open"]
     assert "Rp50.000 is entered as an old debt" in await sale.page()
+
+
+@pytest.mark.parametrize(
+    ("fields", "label"),
+    [({"basis": PaymentBasis.ANSWERED}, "Yes, it has come: Cash"), ({"method": None}, "Cash")],
+)
+async def test_her_answer_on_a_payment_records_its_order_too(sale, fields, label):
+    order = await sale.order(stated_total=rp(190_000))
+    payment = await sale.payment(order, **fields)
+
+    assert await press(sale, payment, label) == "done"
+    assert await sale.books() == [(190_000, 190_000)]
+
+
+async def test_she_can_keep_the_change(sale):
+    payment = await sale.payment(await sale.tab(48_000), 50_000)
+    assert "You keep Rp2.000" in await sale.page()
+
+    assert await sale.tap(payment, use="orders_and_rounding") == "done"
+    assert await sale.books() == [(50_000, 50_000)]
+
+
+async def test_one_sum_pays_its_order_and_an_old_debt(sale):
+    await sale.tab(30_000, hours_ago=72)
+    payment = await sale.payment(await sale.tab(60_000), 205_000, is_outside_books=True)
+
+    assert await sale.tap(payment) == "done"
+    assert await sale.books() == [(30_000, 0), (60_000, 60_000), (145_000, 145_000)]
+
+
+@pytest.mark.parametrize("has_order", [True, False])
+@pytest.mark.parametrize("action", ["accept", "dismiss"])
+async def test_a_receipt_with_a_card_is_work_only_once(sale, work, has_order, action):
+    order = (await sale.by_hand())["id"] if has_order else None
+    await send_proof(work.uow, work.shop.id, UUID(sale.customer), claimed=True)
+    quoted = await sale.stored("payment_proofs" if has_order else "unmatched_proofs", "id")
+    assert "Payments to check" in lines_of(await sale.page("/console/home"))
+    fields = {"basis": PaymentBasis.ANSWERED, "quoted_ids": tuple(quoted)}
+    question = await sale.payment(order, 200_000, "bank_transfer", **fields)
+    assert lines_of(await sale.page("/console/home")) == {"Sales to record": 1}
+
+    assert await sale.tap(question, action) == "done"
+    await sale.run_tasks()
+
+    assert "Payments to check" not in lines_of(await sale.page("/console/home"))
+    assert await sale.stored("sends", "body") == []
 
 
 @pytest.mark.parametrize("tax", [None, 11])

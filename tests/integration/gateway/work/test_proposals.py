@@ -369,12 +369,11 @@ async def test_she_clears_the_page_and_edits_a_reply_on_a_phone(sale, work, owne
 
         await page.goto(url + PAGE)
         assert not await page_problems(page)
-        await page.get_by_role("button", name="Catat", exact=True).click()
         await page.get_by_role("button", name="Tunai").click()
         await page.get_by_role("button", name="Beda, catat juga").click()
         await page.locator("#rows [id^=chat-]").first.wait_for(state="detached")
 
-    assert (await sale.books())[0] == (180_000, 180_000)
+    assert (await sale.books())[0] == (185_000, 185_000)
 
 
 async def test_the_page_links_a_chat_that_could_not_be_read(sale):

@@ -143,7 +143,6 @@ WITH_GIFT = {"lines": (ABON, ProposedLine(name="Kerupuk", quantity=1, agreed_pri
         ("abon 2 | > ok | ongkir 3rb ya", {"deal": DealTerms(shipping_fee=rp(3000))}),
         ("abon 2 | > ok | bayarnya bulan depan ya", {"on_credit": True}),
         ("abon 2 | > ok | ~bayarnya bulan depan ya", {"pay_by": START + timedelta(days=30)}),
-        ("abon 2 | > ok | sudah saya ambil", {"is_handed_over": True}),
     ],
 )
 def test_a_term_that_only_the_customer_claims_is_a_question(chat, terms):

@@ -8,23 +8,27 @@ from commerce_agent.application.services.conversations.recorded_proposals import
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.services.payments.payment_service import NothingToPay
-from commerce_agent.application.services.proposals.review import ProposalReview
+from commerce_agent.application.services.payments.proof_filing import close_proofs
+from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import OrderNotFound
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import (
     AmountUnknown,
+    Proposal,
     ProposalTotalChanged,
     ProposalWaits,
 )
+from commerce_agent.domain.services.payments.near_amounts import round_order
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh
 from commerce_agent.domain.services.proposals.payment_plans import (
     PaymentUse,
     amount_to_book,
     plan_payment,
 )
-from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
@@ -46,6 +50,8 @@ def review_payment(
     parts = [
         each for each in unrecorded if proposed.order_id and each.proposal.pays(proposed.order_id)
     ]
+    if sale and may_spread:  # staff are offered the total that they named first
+        sale = sale.on_terms.get(OtherTerms.STATED, sale)
     if sale or parts:
         return _after(review, proposed, sale, parts)
 
@@ -107,6 +113,8 @@ async def book_plan(
         order_ids.append(review.order.id)
 
     orders = await lock_orders(uow, order_ids)
+    if plan.rounding is not None:
+        round_order(orders[order_ids[-1]], plan.rounding.amount)
     options = options | ReceiptOptions(
         accept_near=plan.surplus is None,
         allow_partial=True,
@@ -118,6 +126,20 @@ async def book_plan(
     claims = [(orders[order_id], None) for order_id in order_ids]
     [receipt] = await book_receipts(uow, claims, method, review.total, actor, options, rng)
     return receipt
+
+
+async def close_quoted_proofs(uow: UnitOfWork, decided: Proposal, *, actor: str) -> None:
+    """Close the receipts that a payment quotes, so that staff are not asked about them again."""
+    quoted = [MessageId(each) for each in decided.quoted_ids]
+    proofs = await uow.payment_proofs.of_messages(quoted)
+    orders = await lock_orders(uow, (proof.order_id for proof in proofs))
+    for order in orders.values():
+        own = await uow.payment_proofs.of_order(order.id)
+        waiting = {proof.id for proof in own if proof.status is ProofStatus.WAITING}
+        if waiting and waiting <= set(quoted):
+            await close_proofs(uow, order, ProofStatus.CLOSED, actor=actor)
+    for message_id in quoted:
+        await uow.unmatched_proofs.dismiss(message_id, actor=actor, at=await uow.now())
 
 
 def _planned(review: ProposalReview, proposed: ProposedPayment) -> ProposalReview:

@@ -19,7 +19,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalOutdated,
     ProposalRecorded,
 )
-from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan
+from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan, PaymentUse
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.money import Money
@@ -76,7 +76,7 @@ class ProposalReview:
         if self.order is None or not self.plans:
             return False
         plan = self.plans[0]
-        is_all = plan.surplus is None and plan.old_debt is None
+        is_all = plan.use is PaymentUse.ORDERS and plan.surplus is None
         return is_all and [order.id for order in plan.orders] == [self.order.id]
 
     @property

@@ -26,6 +26,7 @@ from commerce_agent.application.services.proposals.orders import new_order
 from commerce_agent.application.services.proposals.payments import (
     book_plan,
     choose_plan,
+    close_quoted_proofs,
     lock_dues,
     require_same_dues,
 )
@@ -159,21 +160,12 @@ class ProposalService:
             case ProposedReply():
                 return await self._send(review.proposal, content, acceptance)
 
-    async def accept_with_order(
-        self, tenant_id: TenantId, payment_id: ProposalId, acceptance: Acceptance
-    ) -> Proposal:
-        """Book a payment by the acceptance of its order, unless it would pay anything else.
-
-        Raises as `accept` does.
-        """
-        of_payment = replace(acceptance, expected_total=None, distinct_from=(), questions=False)
-        return await self.accept(tenant_id, payment_id, of_payment)
-
     async def dismiss(
         self,
         tenant_id: TenantId,
         proposal_id: ProposalId,
         *,
+        actor: str = "",
         same_as: UUID | None = None,
         questions: bool = True,
     ) -> Proposal:
@@ -202,6 +194,8 @@ class ProposalService:
                 raise PossibleDuplicate
             else:
                 await _dismiss(uow, proposal, at=at, keeps_money=questions)
+            if questions and _answers_proofs(proposal):
+                await close_quoted_proofs(uow, proposal, actor=actor)
             await uow.commit()
         return proposal
 
@@ -316,6 +310,8 @@ class ProposalService:
                 receipt = await book_plan(
                     uow, review, old_debt_id, method, acceptance.actor, options, self.rng
                 )
+                if acceptance.questions:
+                    await close_quoted_proofs(uow, proposal, actor=acceptance.actor)
                 is_edited = acceptance.amount not in (None, proposed.amount)
                 proposal.close(
                     ProposalStatus.EDITED if is_edited else ProposalStatus.ACCEPTED,
@@ -367,6 +363,14 @@ def _as_chosen(review: ProposalReview, acceptance: Acceptance) -> ProposalReview
     if acceptance.terms not in review.on_terms:
         raise ProposalTotalChanged
     return review.on_terms[acceptance.terms]
+
+
+def _answers_proofs(dismissed: Proposal) -> bool:
+    """Check whether a dismissal says that money has not come, or is in the books already."""
+    content = dismissed.content
+    if not isinstance(content, ProposedPayment):
+        return False
+    return content.is_question or dismissed.was_recorded_elsewhere
 
 
 def _is_covered(order: Order, proposals: Collection[Proposal]) -> bool:

@@ -111,7 +111,7 @@ class ProposedPayment:
     note: str = ""
     """What the chat says it is for, if that is no known order."""
     is_outside_books: bool = False
-    """True if it is for something that the books lack, rather than for the customer's debts."""
+    """True if what its order does not take is for something that the books lack."""
     is_called_off: bool = False
     """True if only the customer has taken it back. Staff are asked."""
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import Final
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposedPayment
@@ -12,10 +13,15 @@ from commerce_agent.domain.services.payments.near_amounts import near_outstandin
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.money import Money
 
+_MAX_ROUNDING_DIVISOR: Final = 4
+"""More than a quarter of an order's total is not offered as its rounding."""
+
 
 class PaymentUse(StrEnum):
     ORDERS = "orders"
     """It pays orders. What is left over stays the customer's."""
+    ORDERS_AND_ROUNDING = "orders_and_rounding"
+    """The shop keeps what is left over, as when a customer wants no change."""
     ORDERS_AND_OLD_DEBT = "orders_and_old_debt"
     OLD_DEBT = "old_debt"
     """It pays a debt that the books lack, which is entered with it."""
@@ -33,6 +39,8 @@ class PaymentPlan:
     surplus: Money | None = None
     """What stays the customer's, to refund or to use later."""
     old_debt: Money | None = None
+    rounding: Money | None = None
+    """What is added to the last order's total."""
 
 
 def amount_to_book(
@@ -51,15 +59,18 @@ def plan_payment(
 ) -> list[PaymentPlan]:
     """Return the ways to book an amount, the likeliest first. ``debts`` are oldest first."""
     old_debt = PaymentPlan(use=PaymentUse.OLD_DEBT, old_debt=amount)
-    orders = _orders_to_pay(amount.amount, named, debts, proposed.method)
-    if not orders:
-        kept = PaymentPlan(use=PaymentUse.ORDERS, surplus=amount)
-        return [kept, old_debt] if named else [old_debt]
+    others = () if named and proposed.is_outside_books else debts
+    orders = _orders_to_pay(amount.amount, named, others, proposed.method)
+    if orders:
+        plans = _plans_for(orders, amount, proposed.method)
+    else:
+        plans = [PaymentPlan(use=PaymentUse.ORDERS, surplus=amount)] if named else []
+    if not (named and orders):
+        plans.append(old_debt)
 
-    plans = _plans_for(orders, amount, proposed.method)
-    if named is not None:
-        return plans
-    return [old_debt, *plans] if proposed.is_outside_books else [*plans, old_debt]
+    if proposed.is_outside_books:
+        plans.sort(key=lambda plan: plan.old_debt.amount if plan.old_debt else 0, reverse=True)
+    return plans
 
 
 def _orders_to_pay(
@@ -93,7 +104,12 @@ def _plans_for(
     difference = Money(abs(missing), amount.currency)
     if missing > 0:
         return [PaymentPlan(use=PaymentUse.ORDERS, orders=orders, rest=difference)]
-    return [
-        PaymentPlan(use=PaymentUse.ORDERS, orders=orders, surplus=difference),
-        PaymentPlan(use=PaymentUse.ORDERS_AND_OLD_DEBT, orders=orders, old_debt=difference),
-    ]
+    plans = [PaymentPlan(use=PaymentUse.ORDERS, orders=orders, surplus=difference)]
+    last = orders[-1]
+    if difference.amount * _MAX_ROUNDING_DIVISOR <= last.total.amount and not last.is_sent_cod:
+        use = PaymentUse.ORDERS_AND_ROUNDING
+        plans.append(PaymentPlan(use=use, orders=orders, rounding=difference))
+    plans.append(
+        PaymentPlan(use=PaymentUse.ORDERS_AND_OLD_DEBT, orders=orders, old_debt=difference)
+    )
+    return plans

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from uuid import UUID
 
 from commerce_agent.domain.entities.bank_line import BankLine, LinkKind
 from commerce_agent.domain.entities.order import Order
@@ -35,7 +36,7 @@ def find_same_money(proposal: Proposal, receipts: Sequence[Payment], tenant: Ten
     assert isinstance(proposed, ProposedPayment)
     amount = proposed.amount.amount if proposed.amount else 0  # an unknown amount fits nothing
     line = as_line(amount, proposed.paid_at, tenant)
-    by_id = {receipt.id: receipt for receipt in receipts}
+    by_id: dict[UUID, Payment] = {receipt.id: receipt for receipt in receipts}
     entries = [_as_entry(receipt, proposal) for receipt in receipts]
     candidates = list(_candidates(line, entries))
     ranked = rank(line, candidates, tenant, arrived=OpenCredits(set(), {}))

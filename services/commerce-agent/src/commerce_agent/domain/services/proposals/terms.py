@@ -22,7 +22,7 @@ from commerce_agent.domain.services.proposals.transcript import Lines, Transcrip
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, DealTerms
 from shared.kernel.money import Money
 
-Favour: TypeAlias = Literal["gift", "free_shipping", "credit", "handed_over"]
+Favour: TypeAlias = Literal["gift", "free_shipping", "credit"]
 """A term without a number, so that only a model can find its message."""
 
 _WORD: Final = re.compile(r"[^\W\d]{3,}")
@@ -125,17 +125,13 @@ class TermsCheck:
         return total if holds else None
 
     def _with_credit(self, order: ProposedOrder, before: ProposedOrder) -> ProposedOrder:
-        """Check the credit, the day to pay and the hand-over, which gives credit too."""
+        """Check the credit and the day to pay. Her word is enough to say that she has the goods."""
         is_later = order.pay_by is not None and not (
             before.pay_by and order.pay_by <= before.pay_by
         )
         asks_credit = is_later or (order.on_credit and not before.on_credit)
         if asks_credit and not self._is_granted("credit"):
             order = replace(order, on_credit=before.on_credit, pay_by=before.pay_by)
-
-        is_new = order.is_handed_over and not (before.is_handed_over or order.on_credit)
-        if is_new and not self._is_granted("handed_over"):
-            order = replace(order, is_handed_over=False)
         return order
 
     def _holds(

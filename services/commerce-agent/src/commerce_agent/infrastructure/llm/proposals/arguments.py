@@ -28,7 +28,6 @@ class SaidIn(ToolArguments):
     gift: int | None = None
     free_shipping: int | None = None
     credit: int | None = None
-    handed_over: int | None = None
 
 
 class OrderArguments(DealAmounts):
@@ -68,7 +67,9 @@ class PaymentArguments(ToolArguments):
     note: Annotated[
         str, Field(max_length=limits.LINE_NOTE, description="Without an order: what it is for")
     ] = ""
-    old_debt: Annotated[bool, Field(description="It is for something that <books> lacks")] = False
+    old_debt: Annotated[
+        bool, Field(description="All or some of it is for a debt that <books> lacks")
+    ] = False
     amount: Annotated[Amount, Field(description="If the chat or a receipt names it")] = None
     method: Literal["cash", "bank_transfer", "qris"] | None = None
     replaces: Annotated[str | None, Field(description="An open payment's id in <books>")] = None

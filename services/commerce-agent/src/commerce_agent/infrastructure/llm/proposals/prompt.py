@@ -47,8 +47,8 @@ at the end of the chat. A question, an open offer, a cancelled order, the shop's
 loan and a family errand are none.
 3. A payment is the customer's money that the chat says has been paid, even if only the customer \
 or a receipt says so. A promise is none, nor is money that staff say has not come. It is \
-`confirmed` only if staff wrote that it came; thanks, 👍 or "I will check" is not. For an old debt \
-or several orders, give one payment with a note and no order. Give the method only if the chat \
+`confirmed` only if staff wrote that it came; thanks, 👍 or "I will check" is not. One sum is one \
+payment: give the first order that it pays, if any. Give the method only if the chat \
 shows it; an e-wallet is a bank_transfer.
 4. Give the prices, fees, discounts and credit that the chat names, in full (15rb is 15000), \
 unless staff refused them. Code adds list prices and does all sums. If staff knowingly round or \

@@ -156,8 +156,8 @@ class Resolver:
             paid_at=quoted[-1].at,
             paid_before=recorded.amount_paid if recorded else Money(0, self.context.currency),
             basis=PaymentBasis.STAFF if given.confirmed else PaymentBasis.ANSWERED,
-            note="" if order else given.note.strip(),
-            is_outside_books=order is None and (given.old_debt or bool(given.order)),
+            note=given.note.strip() if given.old_debt or order is None else "",
+            is_outside_books=given.old_debt or (order is None and bool(given.order)),
         )
         earlier = self._same_payment(given, reported, quoted)
         known = [recorded.outstanding] if recorded else []

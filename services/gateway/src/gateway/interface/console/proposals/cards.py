@@ -102,7 +102,7 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
         ProposalCard(
             review=review,
             quotes=[quotes[each] for each in review.proposal.quoted_ids if each in quotes],
-            buttons=_allowed(view.caller, _buttons(review, reviews, accounts)),
+            buttons=_allowed(view.caller, review, _buttons(review, reviews, accounts)),
             may_decide=_passes(require_may_decide, view.caller, review.proposal),
             bank_line=await view.proposals.reviews.fitting_line(review) if sees_bank else None,
         )
@@ -115,15 +115,42 @@ def _buttons(
 ) -> list[AcceptButton]:
     content = review.proposal.content
     if isinstance(content, ProposedPayment):
-        ways = _ways_to_pay(content, accounts)
-        return [AcceptButton(review=review, method=method, account=name) for method, name in ways]
+        return _payment_buttons(review, content, reviews, accounts)
     if not isinstance(content, ProposedOrder):
         return [AcceptButton(review=review)]
 
-    buttons = [AcceptButton(review=other, terms=terms) for terms, other in review.on_terms.items()]
-    buttons.append(AcceptButton(review=review))
-    payment = _sure_payment(review, reviews, accounts)
-    return [_with_payment(button, payment) for button in buttons]
+    buttons = _order_buttons(review)
+    payment = _first_payment(review, reviews)
+    if payment is None:
+        return buttons
+    proposed = payment.proposal.content
+    assert isinstance(proposed, ProposedPayment)
+    if proposed.is_question or len(_ways_to_pay(proposed, accounts)) > 1:
+        return buttons  # the payment's card asks, and records both
+    return [_with_payment(button, payment, proposed.method) or button for button in buttons]
+
+
+def _order_buttons(review: ProposalReview) -> list[AcceptButton]:
+    """Offer the total that staff named first. A customer's claim has one answer of each kind."""
+    other = {terms: AcceptButton(review=on, terms=terms) for terms, on in review.on_terms.items()}
+    own = [*filter(None, [other.get(OtherTerms.STATED)]), AcceptButton(review=review)]
+    return [own[0], other[OtherTerms.CLAIMED]] if OtherTerms.CLAIMED in other else own
+
+
+def _payment_buttons(
+    payment: ProposalReview,
+    proposed: ProposedPayment,
+    reviews: Sequence[ProposalReview],
+    accounts: Sequence[str],
+) -> list[AcceptButton]:
+    """Offer each way to pay. If the payment's card has to ask, it also records its order."""
+    ways = _ways_to_pay(proposed, accounts)
+    order = next((each for each in reviews if _first_payment(each, reviews) is payment), None)
+    if order is None or order.shortages or not (proposed.is_question or len(ways) > 1):
+        return [AcceptButton(review=payment, method=method, account=name) for method, name in ways]
+    first = _order_buttons(order)[0]
+    both = (_with_payment(first, payment, method, account) for method, account in ways)
+    return list(filter(None, both))
 
 
 def _ways_to_pay(
@@ -138,43 +165,42 @@ def _ways_to_pay(
     return ways
 
 
-def _sure_payment(
-    order: ProposalReview, reviews: Sequence[ProposalReview], accounts: Sequence[str]
+def _first_payment(
+    order: ProposalReview, reviews: Sequence[ProposalReview]
 ) -> ProposalReview | None:
-    """Return the order's first payment, if neither card has anything to ask."""
+    """Return a new order's first payment, unless either is in doubt or may be a repeat."""
     content = order.proposal.content
-    assert isinstance(content, ProposedOrder)
-    payment = next((each for each in reviews if each.proposal.pays(order.proposal.id)), None)
-    if payment is None or content.claimed or content.is_called_off or content.replaces:
+    if not isinstance(content, ProposedOrder):
         return None
+    if content.claimed or content.is_called_off or content.replaces or order.books.similar:
+        return None
+    payment = next((each for each in reviews if each.proposal.pays(order.proposal.id)), None)
+    return None if payment is None or payment.books.similar else payment
+
+
+def _with_payment(
+    button: AcceptButton, payment: ProposalReview, method: ManualMethod | None, account: str = ""
+) -> AcceptButton | None:
+    """Add a payment to an order's button; ``None`` if the button's total cannot take it."""
     proposed = payment.proposal.content
     assert isinstance(proposed, ProposedPayment)
-    has_one_way = len(_ways_to_pay(proposed, accounts)) == 1
-    has_doubt = proposed.is_question or order.books.similar or payment.books.similar
-    return payment if has_one_way and not has_doubt else None
-
-
-def _with_payment(button: AcceptButton, payment: ProposalReview | None) -> AcceptButton:
-    """Add a payment that the button's total can take."""
     total = button.review.total
-    if payment is None or total is None:
-        return button
-    proposed = payment.proposal.content
-    assert isinstance(proposed, ProposedPayment)
-    amount = proposed.amount or total
-    if not 0 < amount.amount <= total.amount:
-        return button
-    return replace(button, method=proposed.method, payment=payment)
+    if total is None or not 0 < (proposed.amount or total).amount <= total.amount:
+        return None
+    return replace(button, method=method, account=account, payment=payment)
 
 
-def _allowed(caller: Caller, buttons: Sequence[AcceptButton]) -> list[AcceptButton]:
+def _allowed(
+    caller: Caller, review: ProposalReview, buttons: Sequence[AcceptButton]
+) -> list[AcceptButton]:
     """Keep the buttons that can be used. A member who may not take the money records the order."""
     allowed = []
     for button in buttons:
         usable = button
-        if button.payment and not _passes(
-            require_may_accept, caller, button.payment, button.method
-        ):
+        payment = button.payment
+        if payment and not _passes(require_may_accept, caller, payment, button.method):
+            if payment is review:
+                continue
             usable = replace(button, method=None, payment=None)
         is_open = usable.review.obstacle is None
         if is_open and _passes(require_may_accept, caller, usable.review, usable.method):

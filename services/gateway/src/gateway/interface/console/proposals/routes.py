@@ -1,5 +1,6 @@
 """``/console/proposals``: the orders and payments that wait to be recorded, and the decisions."""
 
+from dataclasses import replace
 from functools import partial
 from typing import Annotated, Final
 from uuid import UUID
@@ -164,7 +165,8 @@ async def accept_proposal(
         return done(not_saved_text())
     if form.payment is not None:
         try:
-            await proposals.accept_with_order(view.tenant_id, form.payment, acceptance)
+            of_payment = replace(acceptance, expected_total=None, terms=None, distinct_from=())
+            await proposals.accept(view.tenant_id, form.payment, of_payment)
         except (Conflict, Invalid):  # its card is drawn again, and says why
             return done(_("The order is recorded. Check its payment."))
         return done(_("The order and its payment are recorded."))
@@ -183,7 +185,7 @@ async def dismiss_proposal(
     same_as: UUID | None = None,
 ) -> Response:
     require_may_decide(view.caller, await proposals.get(view.tenant_id, proposal_id))
-    await proposals.dismiss(view.tenant_id, proposal_id, same_as=same_as)
+    await proposals.dismiss(view.tenant_id, proposal_id, actor=view.caller.name, same_as=same_as)
     return done()
 
 

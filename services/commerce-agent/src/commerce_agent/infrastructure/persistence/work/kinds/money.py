@@ -1,8 +1,10 @@
 """The kinds of open work about money."""
 
 from typing import Final
+from uuid import UUID
 
 from sqlalchemy import (
+    ColumnElement,
     Text,
     all_,
     and_,
@@ -19,6 +21,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import distinct_on
 
+from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.tenants.role import Right
@@ -38,10 +41,11 @@ from commerce_agent.infrastructure.persistence.orders.sale_kinds import EXPIRES
 from commerce_agent.infrastructure.persistence.orders.tables import HAS_PAYMENT_QUESTION, orders
 from commerce_agent.infrastructure.persistence.payments.tables import (
     UNSETTLED,
+    payment_proofs,
     payments,
     unmatched_proofs,
 )
-from commerce_agent.infrastructure.persistence.proposals.tables import IS_OPEN, proposals
+from commerce_agent.infrastructure.persistence.proposals.tables import IS_OPEN, IS_WORK, proposals
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.work.kinds.expressions import (
     IS_UNSOLVED,
@@ -58,10 +62,35 @@ from commerce_agent.infrastructure.persistence.work.model import (
     items_of,
 )
 
+
+def _has_card(message_id: ColumnElement[UUID]) -> ColumnElement[bool]:
+    """Match a proof that an open payment quotes. Deciding its card ends both."""
+    return (
+        exists()
+        .where(
+            proposals.c.tenant_id == TENANT,
+            sql(IS_WORK),
+            proposals.c.kind == ProposalKind.PAYMENT,
+            message_id == any_(proposals.c.quoted_ids),
+        )
+        .correlate_except(proposals)
+    )
+
+
+_HAS_PROOF_WITH_CARD: Final = (
+    exists()
+    .where(
+        payment_proofs.c.tenant_id == TENANT,
+        payment_proofs.c.order_id == orders.c.id,
+        _has_card(payment_proofs.c.id),
+    )
+    .correlate(orders)
+)
 _PROOFS: Final = union_all(
     items_of(
         orders,
         orders.c.proof_at.is_not(None),
+        ~_HAS_PROOF_WITH_CARD,
         opened_at=orders.c.proof_at,
         is_test=orders.c.is_test,
         alerts=Alerts.OVERDUE,
@@ -69,6 +98,7 @@ _PROOFS: Final = union_all(
     items_of(
         unmatched_proofs,
         unmatched_proofs.c.dismissed_at.is_(None),
+        ~_has_card(unmatched_proofs.c.id),
         opened_at=unmatched_proofs.c.created_at,
         is_test=unmatched_proofs.c.is_test,
         alerts=Alerts.OVERDUE,
