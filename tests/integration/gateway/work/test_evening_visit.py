@@ -11,11 +11,11 @@ from commerce_agent.domain.services.customer_texts.delivery import time_text
 from commerce_agent.domain.value_objects.delivery import END_OF_DAY, Delivery, DeliveryMethod
 from shared.kernel.clock import utc_now
 from tests.support.browser import open_browser
+from tests.support.commerce.own_number.cards import PAGE, rp
+from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.console import PHONE
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
-from tests.support.gateway.proposals import PAGE, rp
-from tests.support.gateway.proposals import sale as sale
 from tests.support.gateway.served import served
 
 

@@ -13,14 +13,14 @@ import pytest_asyncio
 from commerce_agent.domain.entities.proposals.content import PaymentBasis
 from commerce_agent.domain.value_objects.orders.deals import DealTerms
 from shared.kernel.clock import utc_now
+from tests.support.commerce.own_number.cards import PAGE, rp
+from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.gateway.app import a_key
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import audit_books
 from tests.support.gateway.orders import OrdersApi
 from tests.support.gateway.payments import ACCOUNT
-from tests.support.gateway.proposals import PAGE, rp
-from tests.support.gateway.proposals import sale as sale
 from tests.support.gateway.work import lines_of, send_proof
 
 _BUTTON = re.compile(r'<button class="button ([^"]*)"([^>]*)>\s*<span>(.*?)</span>', re.DOTALL)
@@ -145,7 +145,7 @@ async def test_one_tap_enters_money_for_no_order_as_a_paid_old_debt(sale):
 async def test_she_chooses_what_money_for_no_order_pays(sale, is_old, use, books):
     await sale.tab(90_000)
     payment = await sale.payment(None, 130_000, note="brownies", is_outside_books=is_old)
-    assert "What is it for?" in await sale.page()
+    assert "What is this money for?" in await sale.page()
 
     assert await sale.tap(payment, **{"use": use} if use else {}) == "done"
 

@@ -12,11 +12,11 @@ from commerce_agent.infrastructure.persistence.retention import SqlRetention
 from shared.kernel.clock import utc_now
 from tests.support import rows
 from tests.support.browser import open_browser
+from tests.support.commerce.own_number.cards import PAGE, rp
+from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
-from tests.support.gateway.proposals import PAGE, rp
-from tests.support.gateway.proposals import sale as sale
 from tests.support.gateway.served import served
 from tests.support.gateway.work import ACCOUNT, lines_of, send_proof
 

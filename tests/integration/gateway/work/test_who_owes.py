@@ -8,13 +8,13 @@ from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.ids import WALK_IN
 from tests.support.browser import open_browser
+from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.console import PHONE, page_problems
 from tests.support.counter import placed
 from tests.support.gateway.app import a_customer, a_key, is_problem
 from tests.support.gateway.console import console_member, copied, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.orders import orders_api as orders_api
-from tests.support.gateway.proposals import sale as sale
 from tests.support.gateway.returns import idr
 from tests.support.gateway.served import served
 from tests.support.gateway.shirt_shop import shirts as shirts

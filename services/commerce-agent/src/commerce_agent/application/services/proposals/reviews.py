@@ -83,14 +83,13 @@ class ProposalReviews:
                     reviews.append(review)
         return reviews
 
-    async def fitting_line(self, review: ProposalReview) -> BankLine | None:
-        """Return the bank line that is most likely a proposed payment's money."""
+    async def fitting_lines(self, review: ProposalReview) -> list[BankLine]:
+        """Return the bank lines that may be a proposed payment's money, the likeliest first."""
         proposal = review.proposal
         if not isinstance(proposal.content, ProposedPayment) or review.total is None:
-            return None
+            return []
         async with self.uow(proposal.tenant_id) as uow:
-            lines = await find_lines_for_proposal(uow, proposal.id, review.total.amount)
-        return lines[0] if lines else None
+            return await find_lines_for_proposal(uow, proposal.id, review.total.amount)
 
     async def _review_order(
         self, review: ProposalReview, proposed: ProposedOrder

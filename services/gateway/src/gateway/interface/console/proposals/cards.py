@@ -1,55 +1,26 @@
 """A proposal as one member sees it, on the page of proposals and in its chat."""
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import Final
 
-from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
+from commerce_agent.application.services.proposals.review import ProposalReview
 from commerce_agent.domain.entities.bank_line import BankLine
-from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import AmountUnknown, ProposalWaits
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage
-from gateway.application.services.conversations.proposal_rights import (
-    require_may_accept,
-    require_may_decide,
-)
-from gateway.domain.entities.api_key import Caller, Scope
+from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.warnings import warning_texts
 from gateway.interface.console.orders.recording import account_names
+from gateway.interface.console.proposals.buttons import AcceptButton, accept_buttons, may_decide
 from gateway.interface.console.view import View
 from gateway.interface.i18n.errors import error_message
 from shared.kernel.clock import utc_now
-from shared.kernel.errors import Forbidden
 from shared.kernel.ids import ConversationId
 
 _POLLED_WITHIN: Final = timedelta(minutes=5)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AcceptButton:
-    """One way to accept. Only a payment has a method, and only a transfer an account."""
-
-    review: ProposalReview
-    terms: OtherTerms | None = None
-    method: ManualMethod | None = None
-    account: str = ""
-    payment: ProposalReview | None = None
-    """The payment that is recorded with the order."""
-
-    @property
-    def values(self) -> dict[str, object]:
-        """The fields of `AcceptForm` that it sets."""
-        total = self.review.total
-        values: dict[str, object | None] = {
-            "total": total and total.amount,
-            "terms": self.terms,
-            "method": self.method,
-            "paid_into": self.account,
-            "payment": self.payment and self.payment.proposal.id.hex,
-        }
-        return {name: value for name, value in values.items() if value is not None}
+_MAX_BANK_LINES: Final = 3
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,8 +30,8 @@ class ProposalCard:
     buttons: Sequence[AcceptButton]
     """Those that can be used now, and that the member has the rights for."""
     may_decide: bool
-    bank_line: BankLine | None
-    """The line that fits a payment, if the member may see the bank's lines."""
+    bank_lines: Sequence[BankLine]
+    """The lines that fit a payment, if the member may see the bank's lines."""
 
     @property
     def obstacle(self) -> str:
@@ -98,119 +69,18 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
     quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
     accounts = await account_names(view)
     sees_bank = view.caller.may(Scope.BANK_READ)
-    return [
-        ProposalCard(
+    cards = []
+    for review in reviews:
+        lines = await view.proposals.reviews.fitting_lines(review) if sees_bank else []
+        buttons = accept_buttons(view.caller, review, reviews, accounts)
+        if lines:
+            buttons.sort(key=lambda button: button.method is not ManualMethod.BANK_TRANSFER)
+        card = ProposalCard(
             review=review,
             quotes=[quotes[each] for each in review.proposal.quoted_ids if each in quotes],
-            buttons=_allowed(view.caller, review, _buttons(review, reviews, accounts)),
-            may_decide=_passes(require_may_decide, view.caller, review.proposal),
-            bank_line=await view.proposals.reviews.fitting_line(review) if sees_bank else None,
+            buttons=buttons,
+            may_decide=may_decide(view.caller, review),
+            bank_lines=lines[:_MAX_BANK_LINES],
         )
-        for review in reviews
-    ]
-
-
-def _buttons(
-    review: ProposalReview, reviews: Sequence[ProposalReview], accounts: Sequence[str]
-) -> list[AcceptButton]:
-    content = review.proposal.content
-    if isinstance(content, ProposedPayment):
-        return _payment_buttons(review, content, reviews, accounts)
-    if not isinstance(content, ProposedOrder):
-        return [AcceptButton(review=review)]
-
-    buttons = _order_buttons(review)
-    payment = _first_payment(review, reviews)
-    if payment is None:
-        return buttons
-    proposed = payment.proposal.content
-    assert isinstance(proposed, ProposedPayment)
-    if proposed.is_question or len(_ways_to_pay(proposed, accounts)) > 1:
-        return buttons  # the payment's card asks, and records both
-    return [_with_payment(button, payment, proposed.method) or button for button in buttons]
-
-
-def _order_buttons(review: ProposalReview) -> list[AcceptButton]:
-    """Offer the total that staff named first. A customer's claim has one answer of each kind."""
-    other = {terms: AcceptButton(review=on, terms=terms) for terms, on in review.on_terms.items()}
-    own = [*filter(None, [other.get(OtherTerms.STATED)]), AcceptButton(review=review)]
-    return [own[0], other[OtherTerms.CLAIMED]] if OtherTerms.CLAIMED in other else own
-
-
-def _payment_buttons(
-    payment: ProposalReview,
-    proposed: ProposedPayment,
-    reviews: Sequence[ProposalReview],
-    accounts: Sequence[str],
-) -> list[AcceptButton]:
-    """Offer each way to pay. If the payment's card has to ask, it also records its order."""
-    ways = _ways_to_pay(proposed, accounts)
-    order = next((each for each in reviews if _first_payment(each, reviews) is payment), None)
-    if order is None or order.shortages or not (proposed.is_question or len(ways) > 1):
-        return [AcceptButton(review=payment, method=method, account=name) for method, name in ways]
-    first = _order_buttons(order)[0]
-    both = (_with_payment(first, payment, method, account) for method, account in ways)
-    return list(filter(None, both))
-
-
-def _ways_to_pay(
-    proposed: ProposedPayment, accounts: Sequence[str]
-) -> list[tuple[ManualMethod, str]]:
-    ways = []
-    for method in [proposed.method] if proposed.method else list(ManualMethod):
-        if method is ManualMethod.BANK_TRANSFER and len(accounts) > 1:
-            ways += [(method, account) for account in accounts]
-        else:
-            ways.append((method, ""))
-    return ways
-
-
-def _first_payment(
-    order: ProposalReview, reviews: Sequence[ProposalReview]
-) -> ProposalReview | None:
-    """Return a new order's first payment, unless either is in doubt or may be a repeat."""
-    content = order.proposal.content
-    if not isinstance(content, ProposedOrder):
-        return None
-    if content.claimed or content.is_called_off or content.replaces or order.books.similar:
-        return None
-    payment = next((each for each in reviews if each.proposal.pays(order.proposal.id)), None)
-    return None if payment is None or payment.books.similar else payment
-
-
-def _with_payment(
-    button: AcceptButton, payment: ProposalReview, method: ManualMethod | None, account: str = ""
-) -> AcceptButton | None:
-    """Add a payment to an order's button; ``None`` if the button's total cannot take it."""
-    proposed = payment.proposal.content
-    assert isinstance(proposed, ProposedPayment)
-    total = button.review.total
-    if total is None or not 0 < (proposed.amount or total).amount <= total.amount:
-        return None
-    return replace(button, method=method, account=account, payment=payment)
-
-
-def _allowed(
-    caller: Caller, review: ProposalReview, buttons: Sequence[AcceptButton]
-) -> list[AcceptButton]:
-    """Keep the buttons that can be used. A member who may not take the money records the order."""
-    allowed = []
-    for button in buttons:
-        usable = button
-        payment = button.payment
-        if payment and not _passes(require_may_accept, caller, payment, button.method):
-            if payment is review:
-                continue
-            usable = replace(button, method=None, payment=None)
-        is_open = usable.review.obstacle is None
-        if is_open and _passes(require_may_accept, caller, usable.review, usable.method):
-            allowed.append(usable)
-    return allowed
-
-
-def _passes(check: Callable[..., None], *arguments: object) -> bool:
-    try:
-        check(*arguments)
-    except Forbidden:
-        return False
-    return True
+        cards.append(card)
+    return cards
