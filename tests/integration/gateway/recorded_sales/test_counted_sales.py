@@ -7,7 +7,7 @@ import pytest_asyncio
 
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from shared.kernel.clock import utc_now
-from tests.support.gateway.console import agree, is_question, text_of
+from tests.support.gateway.console import agree, text_of
 from tests.support.gateway.corrections import rupiah
 
 BULK = "/console/products/bulk"
@@ -26,8 +26,8 @@ async def count(shelf, owner, units, *, is_loss=True):
     ids = shelf.item("GAMIS-M")
     form = {"product": ids["product_id"], f"stock-{ids['variant_id']}": units}
     response = await shelf.api.http.post(BULK, data=form, headers=owner)
-    if is_question(response):  # fewer than orders hold
-        response = await agree(shelf.api.http, BULK, form, owner)
+    if response.status_code == 422:  # it asks, because orders hold more
+        _, response = await agree(shelf.api.http, BULK, form, owner)
     assert response.is_success, response.text
     if is_loss:
         await record_losses(shelf, owner)
