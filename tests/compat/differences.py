@@ -158,6 +158,12 @@ DIFFERENCES = (
     ),
     Difference(
         release="0.5.0",
+        case="tools: replies to a greeting and a closing ok",
+        now=1,
+        released_in="0.6.0",
+    ),
+    Difference(
+        release="0.5.0",
         case="logged_out: agreed, but not ordered",
         now={"needs_person": True},
         corrects="Nobody was told of a customer who had said yes and had no order.",

@@ -9,10 +9,9 @@ import asyncio
 import json
 import sys
 import time
-from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import AsyncExitStack
 from datetime import timedelta
-from functools import partial
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -23,7 +22,7 @@ from ai_platform.embedded.data_dir import DataDir
 from shared.persistence.connect import connect
 from tests.compat.frozen import program, program_0_6
 from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM, FakeBiteship
-from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Say
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, LlmRequest, Say, Step
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.receiver import Receiver, verified
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, Webhooks
@@ -53,8 +52,6 @@ _READ_NOW = f"UPDATE queue_messages SET available_at = platform_now() WHERE {_RE
 _IS_READ = f"SELECT NOT EXISTS (SELECT FROM queue_messages WHERE {_READING_TASK})"
 _MAX_PARTS_AT_ONCE = 4
 """More would use up the gateway's database connections."""
-_CLOCK_SHIFTS = (timedelta(minutes=20), timedelta(minutes=40), timedelta(hours=3))
-"""Several, because it takes more than one failed check to find an outage."""
 
 
 class Schedule:
@@ -62,15 +59,19 @@ class Schedule:
 
     def __init__(self, up: Up, parts: int) -> None:
         self.slots = asyncio.Semaphore(_MAX_PARTS_AT_ONCE)
+        self.has_moved = asyncio.Event()
         self._url = DataDir(up.data_dir).running().database_migration_url
         self._all_parts = asyncio.Barrier(parts)
 
-    async def move_clock(self, shift: timedelta) -> None:
+    async def wait_three_hours(self) -> None:
+        """Give up a part's slot, and wait until the clock has moved."""
+        self.slots.release()
         if await self._all_parts.wait() == 0:
             database = await connect(self._url)
-            await set_clock(database, shift=shift)
+            await set_clock(database, shift=timedelta(hours=3))
             await database.close()
-        await self._all_parts.wait()
+            self.has_moved.set()
+        await self.has_moved.wait()
 
 
 class Shop:
@@ -81,7 +82,6 @@ class Shop:
     def __init__(self, up: Up, slug: str, schedule: Schedule) -> None:
         self._up = up
         self._schedule = schedule
-        self._has_time_passed = False
         self._slug = slug
 
     async def open(self, stack: AsyncExitStack) -> None:
@@ -150,17 +150,21 @@ class Shop:
         """Let the model make these calls, one in each of its next completions."""
         self._llm.script(*map(CallTools, calls))
 
-    def model_calls_if_offered(self, name: str, arguments: Mapping[str, Any]) -> None:
+    def model_stays_silent(self) -> None:
+        """Let the model choose silence where it can, and the checking model agree."""
         otherwise = self._llm.rule
-        call = CallTools((name, arguments))
-        self._llm.rule = lambda request: call if name in request.tool_names else otherwise(request)
+
+        def rule(request: LlmRequest) -> Step | str:
+            if "stay_silent" not in request.tool_names:
+                return otherwise(request)
+            self._llm.verdicts('{"silence": "yes"}')
+            return CallTools(("stay_silent", {"reason": "Hanya penutup"}))
+
+        self._llm.rule = rule
 
     def model_fails(self, status: int, *, retry_after: int | None = None) -> None:
         headers = {"Retry-After": str(retry_after)} if retry_after else {}
         self._llm.rule = lambda _: Fault(status, headers)
-
-    def checking_model_says(self, verdict: str) -> None:
-        self._llm.verdicts(verdict)
 
     async def model_is_asked(self) -> None:
         await until(lambda: self._llm.requests)
@@ -235,19 +239,8 @@ class Shop:
     async def three_hours_pass(self) -> None:
         """Wait until the work of that time is done. A part can do this once."""
         await self._settle()
-        await self._wait_for_clock(self._settle)
-
-    async def finish(self) -> None:
-        """Let the other parts go on."""
-        if not self._has_time_passed:
-            await self._wait_for_clock(partial(asyncio.sleep, 0))
-
-    async def _wait_for_clock(self, after_move: Callable[[], Awaitable[None]]) -> None:
-        self._schedule.slots.release()
-        for shift in _CLOCK_SHIFTS:
-            await self._schedule.move_clock(shift)
-            await after_move()
-        self._has_time_passed = True
+        await self._schedule.wait_three_hours()
+        await self._settle()
 
     async def _receive(self, webhook: Webhook) -> None:
         path = httpx2.URL(self._channel["webhook_url"]).path
@@ -281,7 +274,8 @@ async def _run_part(up: Up, part: str, schedule: Schedule) -> dict[str, Any]:
         shop = Shop(up, f"toko-{part}".replace("_", "-"), schedule)
         await shop.open(stack)
         seen = {f"{part}: {name}": value async for name, value in PARTS[part](shop)}
-        await shop.finish()
+        if not schedule.has_moved.is_set():
+            await schedule.wait_three_hours()
     return seen
 
 

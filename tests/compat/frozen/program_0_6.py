@@ -302,8 +302,7 @@ async def tools(shop):
 
     phone = "6281100000004"
     await shop.customer_writes("halo kak", phone=phone)
-    shop.model_calls_if_offered("stay_silent", {"reason": "Hanya penutup"})
-    shop.checking_model_says('{"silence": "yes"}')
+    shop.model_stays_silent()
     await shop.customer_writes("ok makasih", phone=phone, awaits_reply=False)
     chat = await chat_of(shop, phone)
     events = await shop.events("conversation.replied")
