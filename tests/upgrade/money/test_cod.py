@@ -7,8 +7,8 @@ import pytest
 from shared.kernel.ids import new_id
 from shared.persistence.migrate import migrate
 from tests.support import rows
+from tests.upgrade.money.remitted_order import BOOKED
 from tests.upgrade.release import RELEASE_0_2, RELEASE_0_4
-from tests.upgrade.remitted_order import BOOKED
 
 
 async def a_delivered_order(db, tenant, **columns):

@@ -4,8 +4,8 @@ from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashB
 from shared.persistence.database import open_database
 from shared.persistence.migrate import migrate
 from tests.support import rows
+from tests.upgrade.money.remitted_order import TABLES, a_remitted_order
 from tests.upgrade.release import RELEASE_0_3
-from tests.upgrade.remitted_order import TABLES, a_remitted_order
 
 SET_BANK = """
     UPDATE tenants SET payment_settings = jsonb_build_object('bank_accounts', jsonb_build_array(

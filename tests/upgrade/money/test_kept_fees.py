@@ -2,8 +2,8 @@
 
 from shared.persistence.migrate import migrate
 from tests.support import rows
+from tests.upgrade.money.remitted_order import TABLES, a_remitted_order
 from tests.upgrade.release import RELEASE_0_3
-from tests.upgrade.remitted_order import TABLES, a_remitted_order
 
 
 async def test_a_fee_is_refundable_unless_its_order_has_ended(postgres):

@@ -9,8 +9,8 @@ from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
 from shared.persistence.migrate import migrate
 from tests.support import rows
+from tests.upgrade.money.remitted_order import TABLES, a_remitted_order
 from tests.upgrade.release import RELEASE_0_3
-from tests.upgrade.remitted_order import TABLES, a_remitted_order
 
 MARCH = Period(date(2026, 3, 1), date(2026, 3, 31))
 
