@@ -241,6 +241,17 @@ async def test_her_later_word_for_an_answered_question_asks(sale):
     assert await sale.tap(again) == "possible_duplicate"
 
 
+async def test_a_false_claim_does_not_hide_booked_money_from_its_own_card(sale):
+    order = await sale.tab(200_000)
+    await sale.payment(order, 50_000, basis=PaymentBasis.CUSTOMER)
+    await sale.pay_on_her_page(50_000)
+    await sale.run_tasks()
+    assert await sale.stored("proposals", "status") == ["accepted", "recorded_elsewhere"]
+
+    assert await sale.tap(await sale.payment(order, 50_000)) == "possible_duplicate"
+    assert await money(sale) == [50_000]
+
+
 async def test_a_second_transfer_for_a_paid_order_stays_the_customers(sale):
     order = await sale.tab(85_000)
     cards = [await sale.payment(order, 85_000, "bank_transfer") for _ in range(2)]

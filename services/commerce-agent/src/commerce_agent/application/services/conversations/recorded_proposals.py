@@ -160,8 +160,9 @@ async def _find_money(
     tenant = await uow.tenants.get(proposal.tenant_id)
     same = find_same_money(proposal, unspoken_for(proposal, receipts, decided), tenant)
 
-    if order is not None and same.certain and is_entry_of(proposed, order, same.certain):
-        return InBooks(is_recorded=True, recorded_as=same.certain.id, order=order)
+    certain = same.certain if same.certain and same.certain.id not in recorded.values() else None
+    if order is not None and certain and is_entry_of(proposed, order, certain):
+        return InBooks(is_recorded=True, recorded_as=certain.id, order=order)
     if order is not None and is_settled(proposed, order, same, debts):
         return InBooks(is_recorded=True, order=order)
     return InBooks(similar=same.similar, order=order, debts=debts)

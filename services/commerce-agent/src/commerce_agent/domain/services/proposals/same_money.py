@@ -97,7 +97,9 @@ def _may_include(decided: Proposal, proposal: Proposal) -> bool:
     paid_all_that_was_due = other.amount is None and other.paid_at > proposed.paid_at
     # Staff often confirm in the chat what they have already answered on a card.
     was_answered_before = decided.decided_at is not None and decided.decided_at < proposed.paid_at
-    return paid_all_that_was_due or (other.is_question and was_answered_before)
+    # A false claim also closes when equal money is booked.
+    may_be_repeated = was_answered_before or decided.was_recorded_elsewhere
+    return paid_all_that_was_due or (other.is_question and may_be_repeated)
 
 
 def _share_of(receipt: Payment, decided: Proposal) -> int:
