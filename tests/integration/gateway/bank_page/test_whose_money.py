@@ -1,6 +1,7 @@
 """Without codes, equal amounts are told apart by names, rivals and open proposals, or by staff."""
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 from html import unescape
 from uuid import UUID
@@ -231,6 +232,45 @@ async def test_her_own_line_leads_to_the_private_money_that_paid_her_order(bank)
     await bank.accepts(line)
     assert await paid_by(bank, line) == [order["id"]]
     assert not await bank.is_on_home()
+
+
+@pytest.mark.parametrize("owes", [100_000, 150_000])
+async def test_her_own_line_asks_if_private_money_was_linked_to_her_instalment(bank, work, owes):
+    chat = await work.chat({"customer_id": await customer(bank, "Sari", owes)})
+    private = await bank.reports(50_000, "CR MAMA")
+    await record(bank, await work.propose(chat, payment(amount=50_000)))
+    assert await bank.is_explained(private)
+
+    line = await bank.reports(50_000, "CR SARI")
+
+    assert (await bank.first_button(line)).endswith("/candidates")
+    assert f"?line={private}" in await bank.page(f"/lines/{line}/candidates")
+
+
+@BOTH_ORDERS
+async def test_a_line_after_her_earlier_instalment_may_be_the_next(bank, work, is_line_first):
+    chat = await work.chat({"customer_id": await customer(bank, "Rina", owes=300_000)})
+    earlier = replace(payment(amount=50_000), paid_at=utc_now() - timedelta(hours=14))
+    card = await work.propose(chat, earlier)
+
+    if not is_line_first:
+        await record(bank, card)
+    line = await bank.reports(50_000, "CR RINA", booked_at=utc_now().isoformat())
+    if is_line_first:
+        await record(bank, card)
+
+    assert not await bank.is_explained(line)
+    assert (await bank.first_button(line)).endswith("/candidates")
+    assert "Towards the debt of Rina" in await bank.page(f"/lines/{line}/candidates")
+
+
+async def test_a_part_with_his_name_is_offered_for_a_sale_without_a_way_to_pay(bank, work):
+    await record(bank, await work.proposed_order(await chat_of(bank, work, "Budi")))
+
+    line = await bank.reports(50_000, "CR BUDI")
+
+    assert (await bank.first_button(line)).endswith("/candidates")
+    assert "For the order" in await bank.page(f"/lines/{line}/candidates")
 
 
 async def test_an_instalment_with_her_name_is_on_home_also_after_an_upgrade(bank, work):

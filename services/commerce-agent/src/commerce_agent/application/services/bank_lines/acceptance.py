@@ -73,8 +73,9 @@ async def _get_candidate(
 ) -> Candidate:
     found = await find_candidates(uow, [line])
     candidates = found[line.id]
-    named = next((candidate for candidate in candidates if candidate.ids == set(ids)), None)
-    if named is None or not named.can_be_accepted:
+    acceptable = (candidate for candidate in candidates if candidate.can_be_accepted)
+    named = next((candidate for candidate in acceptable if candidate.ids == set(ids)), None)
+    if named is None:
         raise NoSuchCandidate
     if if_certain and named is not certain_candidate(line, candidates):
         raise NoSuchCandidate

@@ -203,7 +203,7 @@ async def _search(
             *gross_payouts(line, without_fee),
             *recorded_settlements(line, entries),
         ]
-        by_name[line.id] = [*proposed_names, *instalments.get(line.id, ()), *mistakes[line.id]]
+        by_name[line.id] = [*proposed_names, *instalments.get(line.id, ())]
 
     doubtful = [line for line in lines if any(each.is_from_customer for each in fitting[line.id])]
     customers = await _customers_named_by(uow, doubtful, tenant)
@@ -212,8 +212,11 @@ async def _search(
         ranked = rank(line, fitting[line.id], tenant, arrived=arrived, customers=customers)
         likely = [each for each in ranked if each.is_likely]
         others = []
-        if not any(each.is_named and not each.names_other for each in likely):
+        own = [each for each in likely if each.is_named and not each.names_other]
+        if all(each.precedes(line) for each in own):
             others += by_name[line.id]
+        if not any(each.is_recorded or each.has_code for each in own):
+            others += mistakes[line.id]
         if not any(is_identified(line, each) for each in likely):
             others += repeats.get(line.id, [])
         if others:
@@ -292,10 +295,11 @@ async def _payouts_without_fee(
 
 
 def _debtors(open_orders: Sequence[OpenOrder]) -> list[_Debtor]:
-    """Group each customer's debts. An order that awaits a transfer stays alone."""
+    """Group each customer's debts. An order that is not on credit stays alone."""
     groups = defaultdict(list)
     for order in open_orders:
-        if (order.collect_later or order.needs_proof) and order.payer_id and order.outstanding:
+        may_be_paid = order.collect_later or order.needs_proof or not order.has_payment_method
+        if may_be_paid and order.payer_id and order.outstanding:
             key = order.payer_id if order.collect_later else order.id
             groups[key, order.payer].append(order)
     return [_Debtor(name, payer_words(name), debts) for (_, name), debts in groups.items()]

@@ -64,6 +64,8 @@ class OpenOrder:
     outstanding: int
     collect_later: bool
     needs_proof: bool
+    has_payment_method: bool
+    """False for a recorded sale whose chat names no way to pay."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -218,6 +220,10 @@ class Candidate:
         """The orders' share of the line. The entries change only if the orders cannot differ."""
         due = near_sum(self.dues.values())
         return min(max(self.amount - self.recorded.exact, due.low), due.high)
+
+    def precedes(self, line: BankLine) -> bool:
+        """Check whether its entries are provably older than the line, which may be other money."""
+        return any(entry.precedes(line) for entry in self.entries)
 
     def claims(self) -> dict[OrderId, Money | None]:
         """Return each deposit's share of `new_money`, and ``None`` for an order paid in full."""

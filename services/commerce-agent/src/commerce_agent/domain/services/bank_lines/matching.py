@@ -65,6 +65,13 @@ class RecordedEntry:
         """Check for proof that the line's money moved later, so that it may be other money."""
         return line.not_before is not None and self.recorded_at < line.not_before - _EARLY_RECORDING
 
+    def precedes(self, line: BankLine) -> bool:
+        """Like `was_recorded_before`, but also by its stated time: a card is recorded late."""
+        is_dated_before = line.not_before is not None and (
+            self.at < line.not_before - _EARLY_RECORDING
+        )
+        return is_dated_before or self.was_recorded_before(line)
+
     def is_newer_than(self, line: BankLine, calendar: BankCalendar) -> bool:
         """Check whether a line came before both the receipt's order and its stated date."""
         if self.placed_at is None:

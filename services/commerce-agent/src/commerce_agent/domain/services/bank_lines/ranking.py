@@ -83,13 +83,13 @@ def is_rival(line: BankLine, recorded: Candidate, other: Candidate) -> bool:
     """Check whether another candidate leaves a doubt that only a person can remove.
 
     Without a code or a name, another payer's always does. The same payer's does if her receipt
-    was recorded before the line, which may then be her next payment.
+    is older than the line, which may then be her next payment.
     """
     if _is_better_supported(line, recorded, other):
         return False
     if other.payer_id != recorded.payer_id:
         return not other.entries or other.can_be_accepted
-    return any(entry.was_recorded_before(line) for entry in recorded.entries)
+    return recorded.precedes(line)
 
 
 def is_identified(line: BankLine, candidate: Candidate) -> bool:
@@ -153,6 +153,10 @@ def _prevails(line: BankLine, best: Candidate, other: Candidate) -> bool:
         return False
     if other.proposal:
         return best.is_recorded and not is_rival(line, best, other)
+    if other.paid_by:
+        return best.is_recorded
+    if other.is_instalment and best.precedes(line):
+        return False
     return _is_recorded_instead(line, best, other) or not other.can_be_accepted
 
 
@@ -195,7 +199,7 @@ def _effect(candidate: Candidate) -> object:
     """Identify a candidate. One courier's recorded sums of one amount are interchangeable."""
     if candidate.entries and candidate.entries[0].is_from_courier:
         return candidate.entries[0].payer_id, candidate.unrecorded_fee
-    return candidate.ids
+    return candidate.ids, candidate.paid_by
 
 
 def _may_be_paid(line: BankLine, candidate: Candidate, order: Order) -> bool:

@@ -265,6 +265,7 @@ class SqlBankMatchStore(TenantStore):
         unpaid = select(
             *orders.c["id", "due_now", "outstanding", "collect_later"],
             _NEEDS_PROOF.is_(True).label("needs_proof"),
+            orders.c.payment_method.is_not(None).label("has_payment_method"),
             func.nullif(payer_id, WALK_IN).label("payer_id"),
             self._name_of(orders.c.customer_id),
             orders.c.confirmed_at.label("placed_at"),
