@@ -4,6 +4,10 @@ from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import Mutant
 
 _QUESTIONS = "tests/integration/gateway/work/test_proposal_questions.py"
+_ANY_ORDER = (
+    "tests/integration/gateway/bank_feeds/test_money_properties.py"
+    "::test_cards_lines_and_cash_count_once_in_any_order"
+)
 
 PROPOSALS = (
     Mutant(
@@ -34,6 +38,42 @@ PROPOSALS = (
         old="if sum(amounts) < receipt.balance.captured:",
         new="if not amounts:",
         tests=(f"{_QUESTIONS}::test_two_cards_that_she_entered_as_one_both_ask",),
+        says="possible_duplicate",
+    ),
+    Mutant(
+        name="card-overlooks-booked-money",
+        breaks="a card books money again that a line or the customer's page has booked",
+        file=f"{AGENT}/application/services/conversations/recorded_proposals.py",
+        old="unspoken_for(proposal, receipts, decided)",
+        new="[]",
+        tests=(_ANY_ORDER,),
+        says="counted twice, or for the wrong customer",
+    ),
+    Mutant(
+        name="claim-is-not-asked-about",
+        breaks="the first button books money that only a customer claims",
+        file=f"{AGENT}/domain/entities/proposals/content.py",
+        old="return self.basis is not PaymentBasis.STAFF or self.is_called_off",
+        new="return self.is_called_off",
+        tests=(_ANY_ORDER,),
+        says="counted twice, or for the wrong customer",
+    ),
+    Mutant(
+        name="money-for-no-order-pays-a-tab",
+        breaks="money for a debt that the books lack lowers another debt",
+        file=f"{AGENT}/domain/services/proposals/payment_plans.py",
+        old="[old_debt, *plans] if proposed.is_outside_books else ",
+        new="",
+        tests=(_ANY_ORDER,),
+        says="== customer.owes",
+    ),
+    Mutant(
+        name="false-claim-hides-booked-money",
+        breaks="a receipt that closed a false claim is booked again by its own card",
+        file=f"{AGENT}/domain/services/proposals/same_money.py",
+        old="was_answered_before or decided.was_recorded_elsewhere",
+        new="was_answered_before",
+        tests=(f"{_QUESTIONS}::test_a_false_claim_does_not_hide_booked_money_from_its_own_card",),
         says="possible_duplicate",
     ),
     Mutant(

@@ -1,23 +1,30 @@
 """Random days of an owner who takes the first offered button, checked against what really moved.
 
 Customers pay exactly, nearly, late and for two orders, while couriers, QRIS and her household use
-the same account. ``MONEY_SEEDS=100-110`` plays other days, and a failure prints its steps.
+the same account. Or she sells from her phone, where equal amounts have no codes, and a payment may
+reach her as a card, a bank line and cash in any order.
+
+``MONEY_SEEDS=100-110`` plays other days, and a failure prints its steps.
 """
 
 import random
 from collections import Counter
 from datetime import UTC, datetime, timedelta
+from functools import partial
 
 import pytest
 
 from ai_platform.audit import bank_lines, books, cod, orders, payment_methods, payments
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
+from tests.support.money.cards.owner import CardOwner
+from tests.support.money.cards.stories import ChatStories
+from tests.support.money.cards.world import ChatWorld
 from tests.support.money.owner.owner import Owner
 from tests.support.money.owner.phone import Phone
 from tests.support.money.owner.stories import Stories
 from tests.support.money.owner.world import World
-from tests.support.money.seeds import SEEDS
+from tests.support.money.seeds import FEW_SEEDS, SEEDS
 
 TWO_DAYS = Counter(
     exact=1,
@@ -52,6 +59,16 @@ MONTH = Counter(
     private_credit=8,
 )
 """150 orders, 96 transfers and 207 bank lines, 66 of them private."""
+CHAT_DAYS = Counter(
+    tab=5,
+    instalment=5,
+    two_equal_instalments=1,
+    sale_to_a_regular=2,
+    sale_to_a_new_buyer=3,
+    money_for_no_order=1,
+    false_claim=2,
+    private_credit=3,
+)
 AUDITED = (orders, payments, payment_methods, books, cod, bank_lines)
 RULES = [rule for area in AUDITED for rule in area.RULES]
 NEVER_LATE = Bounds(faults_until=datetime(2999, 1, 1, tzinfo=UTC))
@@ -84,13 +101,12 @@ def plan_stories(world, stories, mix, days):
             world.plan(in_daytime(world, order_of_days[number % days]), getattr(stories, name)())
 
 
-async def play(world):
+async def play(world, *checks):
     try:
         await world.open()
         await world.play()
-        await check_accounts(world)
-        await check_orders(world)
-        await check_nothing_is_left(world)
+        for check in (*checks, check_nothing_is_left):
+            await check(world)
     except Exception as error:
         error.add_note("\n".join(world.steps))
         raise
@@ -120,6 +136,14 @@ async def check_orders(world):
         assert order_id in {order["id"] for each in equal for order in each.orders}, reference
 
 
+async def check_customers(she, world):
+    """Every payment is in the books, and each customer owes what she really does."""
+    assert world.ledger.unbooked() == []
+    for customer in world.ledger.customers:
+        assert await she.balance_of(customer) == customer.owes, customer
+    assert (await world.must("GET", "/proposals?questions=true"))["data"] == []
+
+
 async def check_nothing_is_left(world):
     [compared] = (await world.must("GET", "/bank-comparisons"))["data"]
     assert compared["difference"]["missing_entries"]["amount"] == 0
@@ -140,7 +164,25 @@ async def test_the_first_button_counts_no_money_twice(world, she):
     for day in (0, 0, 0, 1, 1, 1, 2, 2, 4):
         world.plan(in_daytime(world, day), she.visit_bank_page(in_bulk=world.rng.random() < 0.5))
 
-    await play(world)
+    await play(world, check_accounts, check_orders)
+
+
+@pytest.mark.timeout(300)
+@pytest.mark.parametrize("seed", FEW_SEEDS)
+async def test_cards_lines_and_cash_count_once_in_any_order(
+    store, shop, http, owner, seed, monkeypatch
+):
+    """`ChatWorld.check` compares the books with the truth after each step and each tap."""
+    world = ChatWorld(store, shop, random.Random(seed), monkeypatch)
+    she = CardOwner(world, Phone(http, owner, world.log))
+    plan_stories(world, ChatStories(world, she), CHAT_DAYS, days=3)
+    for day in (0, 1, 2) * 3:
+        world.plan(in_daytime(world, day), world.report_lines())
+        world.plan(in_daytime(world, day), she.look_in())
+    world.plan(in_daytime(world, 4), world.report_lines())
+    world.plan(in_daytime(world, 5), she.catch_up())
+
+    await play(world, partial(check_customers, she))
 
 
 @pytest.mark.whole
@@ -153,7 +195,7 @@ async def test_a_month_takes_few_taps(world, she):
     for day in (7, 14, 21, 32):
         world.plan(in_daytime(world, day), she.visit_bank_page(in_bulk=True))
 
-    await play(world)
+    await play(world, check_accounts, check_orders)
 
     lines = Counter((each.kind, each.case, each.taps) for each in world.movements.values())
     print(f"{she.phone.taps} taps", *sorted(lines.items()), sep="\n")  # noqa: T201 - shown by -rP

@@ -30,7 +30,7 @@ class Phone:
         self.log(f"taps {label_of(button)!r}")
         if url := button.attrs.get("hx-get"):
             return await self.open(url)
-        values = json.loads(button.attrs.get("hx-vals") or "{}")
+        values = _values_around(button) | json.loads(button.attrs.get("hx-vals") or "{}")
         response = await self._post(button.attrs["hx-post"], values)
         assert response.is_success, response.text
         return None
@@ -66,6 +66,14 @@ class Phone:
 
     def _post(self, url, values):
         return self.http.post(url, data=values, headers=self.headers)
+
+
+def _values_around(button):
+    """Return the values of the form that a button stands in, which are posted with it."""
+    node = button
+    while node is not None and node.tag != "form":
+        node = node.parent
+    return _values_of(node) if node else {}
 
 
 def _values_of(form):

@@ -1,21 +1,19 @@
 """A shop on a moved clock, the bank that Moota reads for it, and what really happened there."""
 
-import heapq
 from collections import Counter
 from dataclasses import dataclass, field
-from datetime import datetime, time, timedelta
+from datetime import timedelta
 from functools import partial
-from itertools import count
 from uuid import UUID
 
 from commerce_agent.application.services.payments import methods as payment_methods
 from commerce_agent.domain.services.payments.unique_codes import choose_code
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from shared.kernel import clock
 from tests.support.bank import fake_moota
 from tests.support.bank.feed_shop import ACCOUNT
 from tests.support.commerce.payments.settings import send_proof
 from tests.support.gateway.orders import HOME, SELLING
+from tests.support.money.owner.timeline import Timeline
 
 READS_EVERY = timedelta(minutes=15)
 _UNIT_PRICE = 1_000
@@ -33,32 +31,19 @@ class Movement:
     taps: int = 0
 
 
-class World:
+class World(Timeline):
     def __init__(self, store, rng, monkeypatch):
-        self.store = store
-        self.must = store.api.must
-        self.rng = rng
-        tomorrow = datetime.now(fake_moota.WIB) + timedelta(days=1)
-        self.start = datetime.combine(tomorrow, time(), fake_moota.WIB)
-        self.now = self.start
-        self.steps = []
+        super().__init__(store, rng, monkeypatch)
         self.movements = {}
         """By the reference that begins each line's text."""
         self.holds = Counter()
         """The shop's money by kind of account, summed without the product."""
         self.spent = 0
         self._last_reading = self.start
-        self._due = []
-        self._numbers = count(1)
-        wall_clock = type("WallClock", (datetime,), {"now": lambda zone: self.now.astimezone(zone)})
-        monkeypatch.setattr(clock, "datetime", wall_clock)
-        monkeypatch.setattr(fake_moota, "datetime", wall_clock)
         monkeypatch.setattr(payment_methods, "choose_code", self._choose_code)
 
     async def open(self):
-        stay_signed_in = "UPDATE login_sessions SET ends_at = $1, seen_at = $1"
-        await self.store.db.execute(stay_signed_in, self.start + timedelta(days=60))
-        await self._move_to(self.start)
+        await super().open()
         methods = {"methods": ["bank_transfer", "cod", "cash"], "bank_accounts": [ACCOUNT]}
         await self.must("PUT", "/payment-methods", methods | {"wider_matching": True})
         free_delivery = {"shipping": {"flat_fee": 0}, "most_per_line": 999}
@@ -68,22 +53,6 @@ class World:
         self._item = {"product_id": product["id"], "variant_id": product["variants"][0]["id"]}
         self.store.moota.read_bank()
         await self.store.connect()
-
-    def log(self, text):
-        self.steps.append(f"{self.now:%d %H:%M} {text}")
-
-    def plan(self, at, story):
-        """Begin a story at a time. It is an async generator of the pauses between its steps."""
-        heapq.heappush(self._due, (at, next(self._numbers), story))
-
-    async def play(self):
-        """Take all steps in the order of their times."""
-        while self._due:
-            at, _, story = heapq.heappop(self._due)
-            await self._pass_time(at)
-            pause = await anext(story, None)
-            if pause is not None:
-                self.plan(at + pause, story)
 
     async def place(self, price, method="bank_transfer", customer=None):
         name = f"Pembeli {next(self._numbers)}"
@@ -140,8 +109,3 @@ class World:
         self._last_reading = at
         self.store.moota.read_bank()
         await self.store.poll()
-
-    async def _move_to(self, at):
-        self.now = max(at, self.now)
-        # The database's clock runs on: what is recorded at one moment counts as one receipt.
-        await self.store.db.jump((self.now - datetime.now(fake_moota.WIB)).total_seconds())
