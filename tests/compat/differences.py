@@ -38,15 +38,6 @@ DIFFERENCES = (
         )
         for release in ("0.5.0", "0.6.0")
     ),
-    *(
-        Difference(
-            release=release,
-            case="payments: the books after that fee",
-            now={"expenses": 27_000, "total": 147_000},
-            corrects="Booked shipping that a courier kept counted twice as an expense.",
-        )
-        for release in ("0.5.0", "0.6.0")
-    ),
     Difference(
         release="0.6.0",
         case="proposed_payments: only the customer says so",

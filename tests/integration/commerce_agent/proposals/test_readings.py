@@ -108,21 +108,33 @@ async def test_no_tool_has_an_effect(chat):
 
 
 @pytest.mark.parametrize(
-    ("texts", "is_proposed"),
+    ("texts", "cards"),
     [
-        (["kopi aren 2", "kata ibu 15rb"], False),
-        (["kopi aren 2", "> ok"], False),
-        (["kopi aren 2, 15rb ya bu", "> ya udah"], True),
-        (["kopi aren 2", "> dua 30 aja"], True),
+        (["kopi aren 2", "kata ibu 15rb"], []),
+        (["kopi aren 2", "> ok"], [(None, True)]),
+        (["kopi aren 2, 15rb ya bu", "> ya udah"], [(15000, True)]),
+        (["kopi aren 2", "> dua 30 aja"], [(15000, False)]),
     ],
 )
-async def test_a_price_needs_a_message_of_staff(chat, texts, is_proposed):
+async def test_a_price_needs_a_message_of_staff(chat, texts, cards):
     await chat.says(*texts)
     call = proposes(orders=[{"messages": [1, 2], "items": [ITEM | {"price": 15000}]}])
     await chat.read(asks(SEARCH), call, call)
 
-    warnings = [each.content.has_unclear_amount for each in await chat.proposals()]
-    assert warnings == ["15rb" in texts[0]] * is_proposed
+    orders = [each.content for each in await chat.proposals()]
+    prices = [order.lines[0].agreed_price for order in orders]
+    assert [price and price.amount for price in prices] == [price for price, _ in cards]
+    assert [order.has_unclear_amount for order in orders] == [warns for _, warns in cards]
+    assert await chat.env.count("tickets") == 0
+
+
+async def test_a_sale_that_the_model_cannot_correct_is_reported(chat):
+    await chat.says(*SALE)
+    call = proposes(orders=[ORDER | {"messages": [9, 10]}])
+    await chat.read(asks(SEARCH), call, call)
+
+    assert await chat.proposals() == []
+    assert await chat.env.count("tickets", "source_key LIKE 'incomplete %'") == 1
 
 
 async def test_an_order_without_its_refused_amount_says_so(chat):

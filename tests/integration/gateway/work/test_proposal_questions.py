@@ -366,3 +366,48 @@ async def test_an_order_that_only_the_customer_called_off_is_a_question(sale):
     answers = await buttons(sale, order)
     assert answers["No, record it"][0] == answers["Yes, it is called off"][0]
     assert await press(sale, order, "No, record it") == "done"
+
+
+async def test_a_program_does_not_record_an_order_that_the_customer_called_off(sale, work):
+    order = await sale.order(is_called_off=True)
+    assert (await work.must("GET", "/proposals"))["data"] == []
+    assert await refusal_over_rest(sale, order) == "proposal_asks"
+
+
+async def test_a_card_that_stayed_open_for_a_week_still_asks(sale):
+    order = await sale.tab(200_000, hours_ago=24 * 10)
+    payment = await sale.payment(order, 100_000, paid_at=utc_now() - timedelta(days=9))
+    await sale.pay_on_her_page(100_000)
+    assert await sale.tap(payment) == "possible_duplicate"
+
+
+async def test_a_regular_who_pays_the_same_again_is_not_asked_about_last_time(sale):
+    earlier = await sale.tab(200_000, hours_ago=72)
+    paid_at = utc_now() - timedelta(hours=30)
+    await sale.tap(
+        await sale.payment(earlier, 200_000, paid_at=paid_at, basis=PaymentBasis.ANSWERED)
+    )
+    order = await sale.order()
+    await sale.payment(order, 200_000, paid_at=utc_now())
+
+    assert await press(sale, order, "Record with its payment") == "done"
+    assert await money(sale) == [200_000, 200_000]
+
+
+async def test_paid_in_full_without_an_order_means_only_her_debts(sale):
+    await sale.tab(100_000)
+    await sale.by_hand()
+    await sale.tap(await sale.payment(None))
+    assert await money(sale) == [100_000]
+
+
+async def test_an_order_is_paid_from_the_money_that_she_holds(sale):
+    await sale.tap(await sale.payment(await sale.tab(83_000), 100_000, "bank_transfer"))
+    [held] = await sale.stored("payments", "id")
+    order = await sale.order()
+    payment = await sale.payment(order, 183_000)
+    assert "Pay it from the Rp17.000 that you hold" in await sale.page()
+
+    assert await sale.tap(order, held=held, payment=payment) == "done"
+    assert await sale.books() == [(83_000, 83_000), (200_000, 200_000)]
+    assert await sale.stored("payments", "unapplied") == [0, 0]

@@ -66,6 +66,8 @@ class Reading:
     cancelled: Sequence[Order] = ()
     """The recorded orders that the chat has called off. Only staff cancel them."""
     needs_no_reply: bool = False
+    is_incomplete: bool = False
+    """True if an order or payment that may be real was refused, so that staff must look."""
 
 
 class ChatReader(Protocol):

@@ -45,8 +45,11 @@ class ProposalRepository(Protocol):
         """Read a customer's placed orders that were not cancelled, oldest first, without locks."""
         ...
 
-    async def debts_of(self, customer_id: CustomerId) -> Sequence[Order]:
-        """Read the orders that a customer's money can pay, oldest first, without locks."""
+    async def debts_of(self, customer_id: CustomerId, *, with_awaited: bool) -> Sequence[Order]:
+        """Read a customer's debts, oldest first, without locks.
+
+        ``with_awaited`` adds the unpaid orders that are no debt yet, which money can pay too.
+        """
         ...
 
     async def receipts_since(

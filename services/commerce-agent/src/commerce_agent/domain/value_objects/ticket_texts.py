@@ -246,6 +246,11 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "Order %(number)s seems to be called off",
         "The AI read that in its chat. If it is right, cancel the order, which frees its stock.",
     ),
+    "reading_incomplete": (
+        "A sale or payment may be missing",
+        "The AI saw a sale or payment in a chat, but could not make its card. Check the chat:"
+        " %(link)s",
+    ),
     "reading_failed": (
         "The AI could not read a chat: check the model %(model)s",
         "A sale may be missing. Open To record, and have the chat read again or check it yourself.",

@@ -21,7 +21,7 @@ _NEAR = (
 )
 _SHIPPING = (
     "Whether a courier's `fee` includes the charges of the COD parcels' bookings, which then count"
-    " once. By default, it does if it is at least as much as they are."
+    " once."
 )
 _UNAPPLIED = "Pay nothing with it: it is the customer's until it is refunded or applied."
 _HONOUR = "Pay an expired order although its voucher has been used up since."
@@ -39,7 +39,7 @@ class _Receipt(RequestBody):
     fee: AmountInput | None = Field(
         default=None, description="What a courier or a bank kept. It counts as paid."
     )
-    fee_includes_shipping: bool | None = Field(default=None, description=_SHIPPING)
+    fee_includes_shipping: bool = Field(default=False, description=_SHIPPING)
     paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
     paid_into: str | None = Field(
         default=None,

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Final
 from uuid import UUID
 
@@ -28,6 +29,7 @@ from commerce_agent.domain.services.proposals.same_money import (
     find_same_money,
     is_entry_of,
     is_settled,
+    since_sale,
     unspoken_for,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
@@ -150,13 +152,15 @@ async def _find_money(
         order = await uow.proposals.current_order(
             recorded.get(proposed.order_id, proposed.order_id)
         )
-    debts = await uow.proposals.debts_of(customer_id)
+    debts = await uow.proposals.debts_of(customer_id, with_awaited=proposed.amount is not None)
 
     since = proposed.paid_at - SEARCHED_WITHIN
     receipts = await uow.proposals.receipts_since(
         customer_id, since, order_id=order.id if order else None
     )
     decided = await uow.proposals.of_conversation(proposal.conversation_id, closed_since=since)
+    if agreed_at := _agreed_at(proposed, order, decided):
+        receipts = since_sale(receipts, agreed_at)
     tenant = await uow.tenants.get(proposal.tenant_id)
     same = find_same_money(proposal, unspoken_for(proposal, receipts, decided), tenant)
 
@@ -166,3 +170,14 @@ async def _find_money(
     if order is not None and is_settled(proposed, order, same, debts):
         return InBooks(is_recorded=True, order=order)
     return InBooks(similar=same.similar, order=order, debts=debts)
+
+
+def _agreed_at(
+    proposed: ProposedPayment, order: Order | None, proposals: Sequence[Proposal]
+) -> datetime | None:
+    """Return when a payment's sale was agreed, if the chat has proposed that sale as a new one."""
+    sale = next((each.content for each in proposals if each.id == proposed.order_id), None)
+    if not isinstance(sale, ProposedOrder) or sale.replaces or proposed.is_outside_books:
+        return None
+    is_other_order = order is not None and order.id != proposed.order_id
+    return None if is_other_order else sale.agreed_at

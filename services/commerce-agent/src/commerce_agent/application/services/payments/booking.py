@@ -63,8 +63,8 @@ class ReceiptOptions(TypedDict, total=False):
     """The account that it counts in, for a parcel that a courier's payout settles."""
     fee: Money | None
     """What a courier or a bank kept. It pays the order like the amount, and is written off."""
-    fee_includes_shipping: bool | None
-    """For `ManualPaymentService`, which passes it to `offset_kept_shipping`."""
+    fee_includes_shipping: bool
+    """For `ManualPaymentService`, which then calls `offset_kept_shipping`."""
     accept_near: bool
     """Let a near amount settle what is due. It then counts as no part and no surplus."""
     allow_partial: bool

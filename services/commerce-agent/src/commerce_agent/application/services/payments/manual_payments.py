@@ -105,9 +105,9 @@ class ManualPaymentService:
             wanted = [(orders[order_id], claim) for order_id, claim in claims.items()]
             parcels = [order.id for order in orders.values() if order.awaits_payout]
             payments = await book_receipts(uow, wanted, method, amount, actor, options, self.rng)
-            if fee := options.get("fee"):
-                is_included = options.get("fee_includes_shipping")
-                await offset_kept_shipping(uow, parcels, fee.amount, is_included=is_included)
+            fee = options.get("fee")
+            if fee and parcels and options.get("fee_includes_shipping"):
+                await offset_kept_shipping(uow, parcels, fee.amount)
             await uow.commit()
         await self.close_links(tenant_id, claims)
         return payments

@@ -34,9 +34,9 @@ class Difference:
     name: str = ""
     """The line's label, for a price."""
     unit: Unit = NO_UNIT
+    """The line's unit. The prices are those of its step."""
     is_usual: bool = False
     """It is a price that the shop often gives, so staff need not look at it."""
-    """The line's unit. The prices are those of its step."""
 
 
 def new_order(

@@ -220,6 +220,8 @@ class ReadingService:
                 stored = await uow.proposals.of_conversation(conversation.id)
                 if _ChatVersion.of(conversation, stored) == version:
                     await _renew(uow, conversation, chat, stored, reading)
+                    if reading is not None and reading.is_incomplete:
+                        await _report_incomplete(uow, chat, self.public_url)
                 elif conversation.reading_due_at == version.reading_due_at:
                     raise Postpone(timedelta(0))  # only a message enqueues the task again
             if claim is not None:
@@ -346,3 +348,14 @@ def _as_kept(proposal: Proposal, chat: ChatToRead, *, is_read: bool) -> Proposal
     if is_retracted_by_customer(proposal, chat.transcript, is_read=is_read):
         return called_off(proposal, (), at=chat.turn.now)
     return proposal
+
+
+async def _report_incomplete(uow: UnitOfWork, chat: ChatToRead, public_url: str) -> None:
+    """Open one ticket a day for the chat. It is not linked, or its end would be told there."""
+    turn = chat.turn
+    text = SystemText(
+        "reading_incomplete", {"link": f"{public_url}/console/inbox/{turn.conversation_id}"}
+    )
+    key = f"incomplete {turn.conversation_id} {turn.now.date()}"
+    draft = TicketDraft.of_system(text, priority=TicketPriority.MEDIUM, source_key=key)
+    await open_ticket(uow, draft, opened_by=PLATFORM)

@@ -74,6 +74,8 @@ class Acceptance:
     """For a payment whose chat does not name one."""
     paid_into: str | None = None
     notify: bool = False
+    closes_proofs: bool = False
+    """Also close the receipts that a payment quotes, which needs the right to check them."""
     terms: OtherTerms | None = None
     use: PaymentUse | None = None
     """``None`` for a payment's first plan."""
@@ -166,6 +168,7 @@ class ProposalService:
         proposal_id: ProposalId,
         *,
         actor: str = "",
+        closes_proofs: bool = False,
         same_as: UUID | None = None,
         questions: bool = True,
     ) -> Proposal:
@@ -194,7 +197,7 @@ class ProposalService:
                 raise PossibleDuplicate
             else:
                 await _dismiss(uow, proposal, at=at, keeps_money=questions)
-            if questions and _answers_proofs(proposal):
+            if closes_proofs and _answers_proofs(proposal):
                 await close_quoted_proofs(uow, proposal, actor=actor)
             await uow.commit()
         return proposal
@@ -310,7 +313,7 @@ class ProposalService:
                 receipt = await book_plan(
                     uow, review, old_debt_id, method, acceptance.actor, options, self.rng
                 )
-                if acceptance.questions:
+                if acceptance.closes_proofs:
                     await close_quoted_proofs(uow, proposal, actor=acceptance.actor)
                 is_edited = acceptance.amount not in (None, proposed.amount)
                 proposal.close(

@@ -34,7 +34,8 @@ class Directions:
 def count_words(cells: Sequence[Cell | None]) -> int:
     """Count a column's different words. It has none if most cells are empty or have figures."""
     words = [cell for cell in cells if isinstance(cell, str) and _WORD.fullmatch(cell)]
-    return len(set(map(_key, filter(None, cells)))) if 2 * len(words) > len(cells) else 0
+    keys = {_key(cell) for cell in cells if cell}
+    return len(keys) if 2 * len(words) > len(cells) else 0
 
 
 def parse_directions(pairs: Iterable[str]) -> dict[str, int]:

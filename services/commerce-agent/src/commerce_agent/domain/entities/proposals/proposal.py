@@ -137,10 +137,10 @@ class Proposal(Aggregate):
 
     @property
     def asks(self) -> bool:
-        """True for a payment of which staff must say whether it came, or what it is for."""
+        """True if staff must say whether money came or what it is for, or whether a sale holds."""
         content = self.content
         if not isinstance(content, ProposedPayment):
-            return False
+            return isinstance(content, ProposedOrder) and content.is_called_off
         return content.is_question or content.order_id is None
 
     def sets_total_of(self, order_id: UUID | None) -> bool:

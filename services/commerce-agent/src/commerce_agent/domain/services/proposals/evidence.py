@@ -21,6 +21,10 @@ class Unfounded(Exception):
     """The chat does not back a proposal."""
 
 
+class NothingNew(Unfounded):
+    """The chat proves that a proposal is known, over or no sale. Nothing is lost without it."""
+
+
 class UnwrittenAmount(Unfounded):
     """Code cannot find an amount in the chat. It may be made up, or slang."""
 
@@ -71,7 +75,7 @@ def has_staffs_word(quoted: Lines, proposal: Proposal, transcript: Lines) -> boo
 def require_current(decisive: Lines) -> None:
     """Raise `Unfounded` if all of these lines are from before the number was linked."""
     if all(line.is_earlier for line in decisive):
-        raise Unfounded("It was over before the books began. Leave it out.")
+        raise NothingNew("It was over before the books began. Leave it out.")
 
 
 def require_sale(quoted: Lines, earlier: Sequence[Proposal], *, is_change: bool) -> None:
@@ -80,7 +84,9 @@ def require_sale(quoted: Lines, earlier: Sequence[Proposal], *, is_change: bool)
     A change, and what staff have dismissed, may use them again together with a later message.
     """
     if not of_staff(quoted):
-        raise Unfounded("It quotes no message of staff. The customer's words alone are not enough.")
+        raise NothingNew(
+            "It quotes no message of staff. The customer's words alone are not enough."
+        )
     require_current(quoted)
 
     ids = {line.id for line in quoted}
@@ -89,7 +95,7 @@ def require_sale(quoted: Lines, earlier: Sequence[Proposal], *, is_change: bool)
             continue
         may_reuse = is_change or proposal.status is ProposalStatus.DISMISSED
         if not (may_reuse and quoted[-1].at > proposal.created_at):
-            raise Unfounded(
+            raise NothingNew(
                 "Its messages belong to an order in <books>. Leave it out if it is the same."
                 " For a change, give replaces. For another one, quote only its own messages."
             )

@@ -52,7 +52,7 @@ def weigh_payment(
     return replace(reported, basis=basis, paid_at=claimed_at), lines
 
 
-def is_same_money(
+def repeats_payment(
     new: ProposedPayment, quoted: Lines, earlier: Proposal, transcript: Lines, *, is_another: bool
 ) -> bool:
     """Check whether a payment repeats an earlier one, or answers its question.

@@ -1,17 +1,17 @@
 """Finds the recorded money that a proposed payment may be, by the search for candidates."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from uuid import UUID
 
 from commerce_agent.domain.entities.bank_line import BankLine, LinkKind
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposedPayment
-from commerce_agent.domain.entities.proposals.proposal import Proposal
+from commerce_agent.domain.entities.proposals.proposal import SAME_OCCASION, Proposal
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.bank_lines.candidates import (
-    Candidate,
     OpenCredits,
     rough_fits,
     to_candidate,
@@ -38,11 +38,13 @@ def find_same_money(proposal: Proposal, receipts: Sequence[Payment], tenant: Ten
     line = as_line(amount, proposed.paid_at, tenant)
     by_id: dict[UUID, Payment] = {receipt.id: receipt for receipt in receipts}
     entries = [_as_entry(receipt, proposal) for receipt in receipts]
-    candidates = list(_candidates(line, entries))
+    fits = (to_candidate(fit, {}, {}) for fit in rough_fits([line], entries))
+    candidates = list(filter(None, fits))
     ranked = rank(line, candidates, tenant, arrived=OpenCredits(set(), {}))
 
     likely = [key for each in ranked if each.is_likely for key in each.entry_ids]
-    similar = [by_id[key] for key in dict.fromkeys(likely)]
+    recent = [entry.id for entry in entries if _is_recent(entry, line)]
+    similar = [by_id[key] for key in dict.fromkeys((*likely, *recent))]
     certain = certain_candidate(line, ranked)
     is_one_receipt = certain is not None and not certain.is_sum
     return SameMoney(similar, similar[0] if is_one_receipt else None)
@@ -68,6 +70,16 @@ def is_settled(
         return True
     is_covered = proposed.amount.amount <= _unseen(proposed, order)
     return is_covered and bool(same.similar) and not debts
+
+
+def since_sale(receipts: Sequence[Payment], agreed_at: datetime) -> list[Payment]:
+    """Leave out the money that had paid other orders well before a sale was agreed."""
+    start = agreed_at - SAME_OCCASION
+    return [
+        receipt
+        for receipt in receipts
+        if receipt.balance.unapplied or (receipt.paid_at or receipt.created_at) >= start
+    ]
 
 
 def unspoken_for(
@@ -97,8 +109,9 @@ def _may_include(decided: Proposal, proposal: Proposal) -> bool:
     paid_all_that_was_due = other.amount is None and other.paid_at > proposed.paid_at
     # Staff often confirm in the chat what they have already answered on a card.
     was_answered_before = decided.decided_at is not None and decided.decided_at < proposed.paid_at
+    may_confirm = was_answered_before and not proposed.is_question
     # A false claim also closes when equal money is booked.
-    may_be_repeated = was_answered_before or decided.was_recorded_elsewhere
+    may_be_repeated = may_confirm or decided.was_recorded_elsewhere
     return paid_all_that_was_due or (other.is_question and may_be_repeated)
 
 
@@ -110,14 +123,9 @@ def _share_of(receipt: Payment, decided: Proposal) -> int:
     return receipt.balance.captured
 
 
-def _candidates(line: BankLine, entries: Sequence[RecordedEntry]) -> Iterator[Candidate]:
-    for fit in rough_fits([line], entries):
-        if candidate := to_candidate(fit, {}, {}):
-            yield candidate
-    # Unlike a bank, staff may enter a part of the money, or several payments as one.
-    for entry in entries:
-        if entry.at >= line.paid_at - A_DAY or entry.recorded_at >= line.paid_at:
-            yield Candidate.of_entries(line, [entry])
+def _is_recent(entry: RecordedEntry, line: BankLine) -> bool:
+    """Check for money of the same day or later, which staff may have split or joined."""
+    return entry.at >= line.paid_at - A_DAY or entry.recorded_at >= line.paid_at
 
 
 def _as_entry(receipt: Payment, proposal: Proposal) -> RecordedEntry:

@@ -147,6 +147,8 @@ class TermsCheck:
         a number of theirs that the customer repeats last may have meant something else.
         """
         naming = [line for line in self.transcript if readings & amounts_in([line])]
+        if not naming and self.reported.has_unclear_amount:
+            return False  # the model could not mend it, and the card warns
         if not naming:
             raise UnwrittenAmount(
                 f"Nobody wrote this {name}. Give the amount that the chat names, or leave it out."

@@ -58,6 +58,7 @@ INDONESIAN: Final = {
     "return_requested": "Pesanan %(number)s: retur atau tukar barang",
     "model_failing": "AI tidak bisa menjawab: periksa model %(model)s",
     "order_called_off": "Pesanan %(number)s tampaknya batal",
+    "reading_incomplete": "Mungkin ada penjualan atau pembayaran yang terlewat",
     "reading_failed": "AI tidak bisa membaca sebuah chat: periksa model %(model)s",
     "model_outage": "AI tidak bisa menjawab: periksa model %(model)s",
     "webhook_stopped": "Webhook dinonaktifkan: %(url)s",

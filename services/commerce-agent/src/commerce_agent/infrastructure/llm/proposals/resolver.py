@@ -23,6 +23,7 @@ from commerce_agent.domain.services.proposals.changes import (
     successor,
 )
 from commerce_agent.domain.services.proposals.evidence import (
+    NothingNew,
     Unfounded,
     UnwrittenAmount,
     has_staffs_word,
@@ -32,7 +33,7 @@ from commerce_agent.domain.services.proposals.evidence import (
     with_claims,
 )
 from commerce_agent.domain.services.proposals.payments import (
-    is_same_money,
+    repeats_payment,
     weigh_payment,
     with_details_of,
 )
@@ -64,6 +65,7 @@ class Resolver:
     has_refused_amount: bool = False
     """Passed on from the call that this one corrects."""
     problems: list[str] = field(default_factory=list)
+    _is_incomplete: bool = False
     _proposals: list[Proposal] = field(default_factory=list)
     _new_orders: dict[str, Proposal] = field(default_factory=dict)
     _withdrawn: dict[UUID, ProposalId | None] = field(default_factory=dict)
@@ -75,10 +77,10 @@ class Resolver:
         named = (entries.get(withdrawal.id) for withdrawal in arguments.withdraw)
         ending = [entry for entry in named if isinstance(entry, Proposal)]
         for number, order in enumerate(arguments.orders, 1):
-            with self._noting(f"order {number}"):
+            with self._noting(f"order {number}", is_entry=True):
                 self._new_orders[f"new{number}"] = await self._order(order, ending)
         for number, payment in enumerate(arguments.payments, 1):
-            with self._noting(f"payment {number}"):
+            with self._noting(f"payment {number}", is_entry=True):
                 self._payment(payment)
         for withdrawal in arguments.withdraw:
             with self._noting("withdraw"):
@@ -91,16 +93,19 @@ class Resolver:
             withdrawn=self._withdrawn,
             handed_over=self._handed_over,
             cancelled=self._cancelled,
+            is_incomplete=self._is_incomplete,
         )
 
     @contextmanager
-    def _noting(self, name: str) -> Iterator[None]:
+    def _noting(self, name: str, *, is_entry: bool = False) -> Iterator[None]:
         try:
             yield
         except Unfounded as error:
             self.has_refused_amount |= isinstance(error, UnwrittenAmount)
+            self._is_incomplete |= is_entry and not isinstance(error, NothingNew)
             self.problems.append(f"{name}: {error}")
         except (Conflict, Invalid, NotFound) as error:
+            self._is_incomplete |= is_entry
             self.problems.append(f"{name}: {error.detail} {as_result(error_data(error))}")
 
     async def _order(self, given: OrderArguments, ending: Sequence[Proposal]) -> Proposal:
@@ -202,7 +207,7 @@ class Resolver:
         same = [payment for payment in payments if ids[payment.id] == given.replaces] or [
             payment
             for payment in payments
-            if is_same_money(reported, quoted, payment, chat.transcript, is_another=given.another)
+            if repeats_payment(reported, quoted, payment, chat.transcript, is_another=given.another)
         ]
 
         def closeness(payment: Proposal) -> tuple[int, bool]:
@@ -213,7 +218,7 @@ class Resolver:
             if payment.is_open and has_news:
                 return payment
             if payment.status is not ProposalStatus.DISMISSED or not has_news:
-                raise Unfounded(
+                raise NothingNew(
                     f"It seems to be {ids[payment.id]} in <books>. Leave it out if it is the same."
                     " For more money, quote its own messages and set another."
                 )

@@ -16,8 +16,8 @@ from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING
 from commerce_agent.infrastructure.persistence.model_health.store import SqlModelHealthStore
 from commerce_agent.infrastructure.persistence.proposals.repository import to_proposal
 from commerce_agent.infrastructure.persistence.proposals.tables import (
+    ASKS,
     IS_WORK,
-    QUESTION_MARK,
     proposals,
 )
 from commerce_agent.infrastructure.persistence.tables import conversations, customers, messages
@@ -89,7 +89,7 @@ class SqlProposalQueries(SqlQueries):
         if conversation_id is not None:
             query = query.filter_by(conversation_id=conversation_id)
         if not questions:
-            query = query.where(~proposals.c.content.contains(QUESTION_MARK))
+            query = query.where(~ASKS)
         query = query.where(self._visibility.allows(proposals))
         page = await self._select_page(tenant_id, query, limit, cursor, id=proposals.c.id)
         return page.map(to_proposal)
@@ -175,7 +175,7 @@ class SqlProposalQueries(SqlQueries):
             .where(proposals.c.tenant_id == tenant_id, proposals.c.status.in_(decisions))
             .where(proposals.c.kind != ProposalKind.REPLY)
             .where(~proposals.c.content.contains({"is_sample": True}))
-            .where(~proposals.c.content.contains(QUESTION_MARK))
+            .where(~ASKS)
             .where(proposals.c.decided_at > func.platform_now() - RECORD_PERIOD)
             .group_by(proposals.c.status)
         )

@@ -12,7 +12,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.proposals.content import ProposalContent
+from commerce_agent.domain.entities.proposals.content import ProposalContent, ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import (
     Proposal,
     ProposalNotFound,
@@ -34,6 +34,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 )
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED
+from commerce_agent.infrastructure.persistence.orders.debts import IS_DEBT
 from commerce_agent.infrastructure.persistence.orders.repository import (
     read_orders,
     select_replacement,
@@ -41,12 +42,15 @@ from commerce_agent.infrastructure.persistence.orders.repository import (
 from commerce_agent.infrastructure.persistence.orders.tables import order_lines, orders
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import payments
-from commerce_agent.infrastructure.persistence.proposals.tables import QUESTION_MARK, proposals
+from commerce_agent.infrastructure.persistence.proposals.tables import (
+    ASKED_ORDER,
+    NO_BOOKABLE_ORDER,
+    proposals,
+)
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.mapping import from_row, to_row
 
-_ASKED_ORDER: Final = "asked_order_id"
 _RECORDED: Final = (
     ProposalStatus.ACCEPTED,
     ProposalStatus.EDITED,
@@ -115,8 +119,9 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
             orders.c.customer_id == customer_id, orders.c.confirmed_at >= since
         )
 
-    async def debts_of(self, customer_id: CustomerId) -> Sequence[Order]:
-        unpaid = await self._sales(orders.c.customer_id == customer_id, IS_CONFIRMED)
+    async def debts_of(self, customer_id: CustomerId, *, with_awaited: bool) -> Sequence[Order]:
+        is_unpaid = IS_CONFIRMED if with_awaited else IS_DEBT
+        unpaid = await self._sales(orders.c.customer_id == customer_id, is_unpaid)
         return oldest_first(unpaid)
 
     async def receipts_since(
@@ -166,8 +171,8 @@ def _codec(kind: str) -> TypeAdapter[ProposalContent]:
 def _to_row(proposal: Proposal) -> Row:
     kind = proposal.content.kind
     content = _codec(kind).dump_python(proposal.content, mode="json", exclude_defaults=True)
-    if proposal.asks:
-        content |= {_ASKED_ORDER: content["order_id"]} | QUESTION_MARK
+    if proposal.asks and kind is ProposalKind.PAYMENT:
+        content |= {ASKED_ORDER: content["order_id"]} | NO_BOOKABLE_ORDER
     return to_row(
         proposal,
         proposals,
@@ -180,8 +185,8 @@ def _to_row(proposal: Proposal) -> Row:
 
 def to_proposal(row: RowMapping) -> Proposal:
     content = row["content"]
-    if _ASKED_ORDER in content:
-        content = content | {"order_id": content[_ASKED_ORDER]}
+    if ASKED_ORDER in content:
+        content = content | {"order_id": content[ASKED_ORDER]}
     return from_row(
         Proposal,
         row,

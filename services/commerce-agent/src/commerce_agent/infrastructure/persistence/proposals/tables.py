@@ -2,15 +2,17 @@
 
 from uuid import UUID
 
-from sqlalchemy import Column, Index, Integer, PrimaryKeyConstraint, Table, Text, Uuid, text
+from sqlalchemy import Column, Index, Integer, PrimaryKeyConstraint, Table, Text, Uuid, func, text
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
 from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 IS_OPEN = text("status = 'open'")
 IS_WORK = "proposals.status = 'open' AND proposals.kind <> 'reply'"
-QUESTION_MARK = {"order_id": str(UUID(int=0))}
+NO_BOOKABLE_ORDER = {"order_id": str(UUID(int=0))}
 """Part of the content of a payment that asks. After a rollback, 0.6.0 then cannot book it."""
+ASKED_ORDER = "asked_order_id"
+"""The key under which such a payment has its real order."""
 
 proposals = Table(
     "proposals",
@@ -32,3 +34,9 @@ proposals = Table(
     Index("ix_proposals_decided", "tenant_id", "decided_at"),
     Index("ix_proposals_open", "tenant_id", "created_at", postgresql_where=IS_OPEN),
 )
+
+_CONTENT = proposals.c.content
+ASKS = _CONTENT.contains(NO_BOOKABLE_ORDER) | _CONTENT.contains({"is_called_off": True})
+"""As `Proposal.asks`."""
+PAID_ORDER = func.coalesce(_CONTENT[ASKED_ORDER].astext, _CONTENT["order_id"].astext)
+"""The id of a payment's order, as text."""

@@ -100,8 +100,9 @@ def _payment_buttons(
 def _ways_to_pay(
     proposed: ProposedPayment, accounts: Sequence[str]
 ) -> list[tuple[ManualMethod, str]]:
-    ways = []
-    for method in [proposed.method] if proposed.method else list(ManualMethod):
+    ways: list[tuple[ManualMethod, str]] = []
+    methods = [proposed.method] if proposed.method else list(ManualMethod)
+    for method in methods:
         if method is ManualMethod.BANK_TRANSFER and len(accounts) > 1:
             ways += [(method, account) for account in accounts]
         else:

@@ -7,6 +7,8 @@ from typing import Final
 
 from commerce_agent.application.services.proposals.review import ProposalReview
 from commerce_agent.domain.entities.bank_line import BankLine
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import AmountUnknown, ProposalWaits
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage
@@ -30,6 +32,8 @@ class ProposalCard:
     buttons: Sequence[AcceptButton]
     """Those that can be used now, and that the member has the rights for."""
     may_decide: bool
+    held: Payment | None
+    """The customer's unapplied money, which the member may use for an order."""
     bank_lines: Sequence[BankLine]
     """The lines that fit a payment, if the member may see the bank's lines."""
 
@@ -69,16 +73,26 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
     quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
     accounts = await account_names(view)
     sees_bank = view.caller.may(Scope.BANK_READ)
+    may_apply = view.caller.may(Scope.PAYMENTS_RECORD)
+    held: Payment | None = None
     cards = []
     for review in reviews:
+        own_held = (
+            await view.proposals.reviews.held_money(review) if may_apply and not held else None
+        )
+        held = held or own_held
         lines = await view.proposals.reviews.fitting_lines(review) if sees_bank else []
         buttons = accept_buttons(view.caller, review, reviews, accounts)
+        if held and review.proposal.content.kind is ProposalKind.PAYMENT:
+            # The order's card asks about that money, so this one does not record the order.
+            buttons = [button for button in buttons if button.payment is None]
         if lines:
             buttons.sort(key=lambda button: button.method is not ManualMethod.BANK_TRANSFER)
         card = ProposalCard(
             review=review,
             quotes=[quotes[each] for each in review.proposal.quoted_ids if each in quotes],
             buttons=buttons,
+            held=own_held,
             may_decide=may_decide(view.caller, review),
             bank_lines=lines[:_MAX_BANK_LINES],
         )

@@ -9,6 +9,7 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.services.proposals.service import Acceptance, ProposalService
@@ -21,7 +22,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalWaits,
 )
 from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
-from commerce_agent.domain.value_objects.ids import ProposalId
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
@@ -70,6 +71,8 @@ class AcceptForm(ShortageFields):
     terms: OtherTerms | None = None
     use: PaymentUse | None = None
     amount: str = Field(default="", max_length=limits.AMOUNT)
+    held: PaymentId | None = None
+    """The payment whose unapplied money pays the order."""
     payment: ProposalId | None = None
     """The payment to record after the order."""
     distinct_from: list[UUID] = []
@@ -131,8 +134,11 @@ async def accept_proposal(
     view: CurrentView,
     proposal_id: ProposalId,
     form: Annotated[AcceptForm, Form()],
+    payments: Service[ManualPaymentService],
     proposals: Service[ProposalService],
 ) -> Response:
+    if form.held is not None:
+        view.require(Scope.PAYMENTS_RECORD)
     corrects_stock = False
     if form.short_sku:
         review = await proposals.review(view.tenant_id, proposal_id, corrects_stock=True)
@@ -147,6 +153,7 @@ async def accept_proposal(
         authorize=partial(require_may_accept, view.caller),
         member_id=view.caller.member_id,
         expected_total=None if amount else form.total,
+        closes_proofs=view.caller.has_right(Right.CHECK_PROOFS),
         terms=form.terms,
         use=form.use,
         amount=amount,
@@ -163,13 +170,16 @@ async def accept_proposal(
         return done(error_message(error))  # unlike a refusal, this draws the changed card
     except StockError:
         return done(not_saved_text())
-    if form.payment is not None:
-        try:
+    try:
+        if form.held is not None:
+            order_id = OrderId(proposal.id)
+            await payments.apply(view.tenant_id, form.held, order_id, actor=view.caller.name)
+        if form.payment is not None:
             of_payment = replace(acceptance, expected_total=None, terms=None, distinct_from=())
             await proposals.accept(view.tenant_id, form.payment, of_payment)
-        except (Conflict, Invalid):  # its card is drawn again, and says why
-            return done(_("The order is recorded. Check its payment."))
-        return done(_("The order and its payment are recorded."))
+            return done(_("The order and its payment are recorded."))
+    except (Conflict, Invalid):  # the card or the order's page says why
+        return done(_("The order is recorded. Check its payment."))
     messages = {
         ProposalKind.ORDER: _("The order is recorded."),
         ProposalKind.PAYMENT: _("The payment is recorded."),
@@ -185,7 +195,13 @@ async def dismiss_proposal(
     same_as: UUID | None = None,
 ) -> Response:
     require_may_decide(view.caller, await proposals.get(view.tenant_id, proposal_id))
-    await proposals.dismiss(view.tenant_id, proposal_id, actor=view.caller.name, same_as=same_as)
+    await proposals.dismiss(
+        view.tenant_id,
+        proposal_id,
+        actor=view.caller.name,
+        closes_proofs=view.caller.has_right(Right.CHECK_PROOFS),
+        same_as=same_as,
+    )
     return done()
 
 

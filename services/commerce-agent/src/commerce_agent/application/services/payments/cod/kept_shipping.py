@@ -15,19 +15,9 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.ids import new_id
 
 
-async def offset_kept_shipping(
-    uow: UnitOfWork, parcels: Sequence[OrderId], fee: int, *, is_included: bool | None
-) -> None:
-    """Take back the charges of the parcels' bookings that a remittance's fee includes.
-
-    A charge already has the courier's fee for collecting. Unless the caller says otherwise, a fee
-    that covers the charges therefore includes them, and a smaller one does not.
-    """
-    if not (fee and parcels) or is_included is False:
-        return
+async def offset_kept_shipping(uow: UnitOfWork, parcels: Sequence[OrderId], fee: int) -> None:
+    """Take back the charges of the parcels' bookings that a remittance's fee includes."""
     charges = await _charges(uow, parcels)
-    if is_included is None and fee < sum(charge.amount for charge in charges.values()):
-        return
     left = fee
     for order_id, charge in charges.items():
         kept = min(charge.amount, left)

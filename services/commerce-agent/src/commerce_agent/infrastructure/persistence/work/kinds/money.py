@@ -21,6 +21,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import distinct_on
 
+from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -45,7 +46,12 @@ from commerce_agent.infrastructure.persistence.payments.tables import (
     payments,
     unmatched_proofs,
 )
-from commerce_agent.infrastructure.persistence.proposals.tables import IS_OPEN, IS_WORK, proposals
+from commerce_agent.infrastructure.persistence.proposals.tables import (
+    IS_OPEN,
+    IS_WORK,
+    PAID_ORDER,
+    proposals,
+)
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.work.kinds.expressions import (
     IS_UNSOLVED,
@@ -77,12 +83,13 @@ def _has_card(message_id: ColumnElement[UUID]) -> ColumnElement[bool]:
     )
 
 
-_HAS_PROOF_WITH_CARD: Final = (
+_HAS_PROOF_WITHOUT_CARD: Final = (
     exists()
     .where(
         payment_proofs.c.tenant_id == TENANT,
         payment_proofs.c.order_id == orders.c.id,
-        _has_card(payment_proofs.c.id),
+        payment_proofs.c.status == ProofStatus.WAITING,
+        ~_has_card(payment_proofs.c.id),
     )
     .correlate(orders)
 )
@@ -90,7 +97,7 @@ _PROOFS: Final = union_all(
     items_of(
         orders,
         orders.c.proof_at.is_not(None),
-        ~_HAS_PROOF_WITH_CARD,
+        _HAS_PROOF_WITHOUT_CARD,
         opened_at=orders.c.proof_at,
         is_test=orders.c.is_test,
         alerts=Alerts.OVERDUE,
@@ -178,7 +185,7 @@ _IS_PAYMENT_OTHER_WORK: Final = or_(
     exists().where(
         proposals.c.tenant_id == TENANT,
         IS_OPEN,
-        proposals.c.content["order_id"].astext == cast(orders.c.id, Text),
+        cast(orders.c.id, Text) == PAID_ORDER,
     ),
     TRANSFERS.items.where(_IS_OPEN_CANDIDATE).correlate(orders).exists(),
     IS_DEBT & is_overdue(TENANT),

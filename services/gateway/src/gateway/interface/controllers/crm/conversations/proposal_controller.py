@@ -243,7 +243,7 @@ async def dismiss_proposal(
     """
     require_may_decide(caller, await proposals.get(tenant, proposal_id))
     dismissed = await proposals.dismiss(
-        tenant, proposal_id, actor=caller.name, same_as=body.same_as, questions=body.questions
+        tenant, proposal_id, same_as=body.same_as, questions=body.questions
     )
     return ProposalResponse.of(dismissed)
 
