@@ -12,6 +12,7 @@ import pytest_asyncio
 from commerce_agent.application.services.orders.hand_overs import propose_hand_over
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.orders import new_order
+from commerce_agent.application.services.tickets.called_off import report_called_off
 from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.delivery import PICK_UP
@@ -91,6 +92,11 @@ class RecordingShop(RefundingShop):
         async with self.uow(self.shop.id) as uow:
             at = at or await uow.now()
             await propose_hand_over(uow, UUID(order["id"]), message_id=message_id, at=at)
+            await uow.commit()
+
+    async def reads_cancellation(self, order):
+        async with self.uow(self.shop.id) as uow:
+            await report_called_off(uow, await uow.orders.get(UUID(order["id"])))
             await uow.commit()
 
     async def evening_form(self, member):

@@ -159,6 +159,61 @@ async def test_a_reading_lists_a_sale_before_its_day_with_the_words(http, stall,
     assert await stages(stall, sale) == ["unfulfilled"]
 
 
+async def ticket_statuses(stall):
+    query = "SELECT status FROM tickets WHERE tenant_id = $1 ORDER BY number"
+    return [row["status"] for row in await stall.db.fetch(query, stall.shop.id)]
+
+
+async def test_a_called_off_sale_is_closed_only_by_her_own_tick(stall, owner):
+    sale = await past_sale(stall)
+    stale = await stall.evening_form(owner)
+    await stall.reads_cancellation(sale)
+
+    assert await stall.evening_form(owner) == {"listed": [], "ticked": []}
+    assert "The chat has called it off" in await stall.tap_list(owner, stale)
+    assert await stages(stall, sale) == ["unfulfilled"]
+    assert await ticket_statuses(stall) == ["open"]
+
+    await stall.tap_list(owner, {"ticked_again": [sale["id"]]})
+
+    assert await stages(stall, sale) == ["delivered"]
+    assert await ticket_statuses(stall) == ["resolved"]
+    assert await stall.news() == []
+
+
+async def test_a_called_off_sale_can_be_cancelled_before_its_day(http, stall, owner):
+    later = pick_up(utc_now() + 3 * DAY)
+    sale = await stall.recorded(delivery=later)
+    paid = await stall.pay(await stall.recorded(delivery=later))
+    await stall.reads_cancellation(sale)
+    await stall.reads_cancellation(paid)
+    await stall.news()
+    cancel = f"/console/orders/{sale['id']}/cancel"
+    page = await text_of(http, PAGE, owner)
+    assert page.count("The chat has called it off") == 2
+    assert f'hx-get="{cancel}"' in page
+    assert page.count("Open the order to cancel it") == 1
+
+    await http.post(cancel, data={"reason": ""}, headers=owner)
+
+    assert sale["number"] not in await text_of(http, PAGE, owner)
+    assert await ticket_statuses(stall) == ["resolved", "open"]
+    assert await stall.news() == []
+
+
+async def test_cash_for_a_delivery_is_cod_only_with_a_courier(stall, owner):
+    parcel = Delivery(method=DeliveryMethod.SHIPPING, address=ADDRESS)
+    brought = await past_sale(stall, payment_method=PaymentMethod.COD, delivery=parcel)
+    booked = await past_sale(stall, payment_method=PaymentMethod.COD, delivery=parcel)
+    await stall.db.execute("UPDATE orders SET tracking = 'JNE 123' WHERE id = $1", booked["id"])
+
+    assert await stall.tap_list(owner) == "Handed over: 2."
+
+    query = "SELECT payment_method FROM orders WHERE id = $1"
+    methods = [await stall.db.fetchval(query, sale["id"]) for sale in (brought, booked)]
+    assert methods == ["cash", "cod"]
+
+
 async def test_a_stale_tap_leaves_what_has_changed(stall, owner):
     cancelled, asked, chat_order = (
         await past_sale(stall),

@@ -22,9 +22,10 @@ from commerce_agent.application.services.conversations.recorded_proposals import
 from commerce_agent.application.services.customers.customer_service import recount_orders
 from commerce_agent.application.services.follow_ups import planning
 from commerce_agent.application.services.orders.correction_requests import end_request
-from commerce_agent.application.services.orders.hand_overs import deduct_packed_goods
+from commerce_agent.application.services.orders.hand_overs import withdraw_counted_when_packed
 from commerce_agent.application.services.payments.cod.collections import follow_collections
 from commerce_agent.application.services.shipments.booking import review_bookings
+from commerce_agent.application.services.tickets.called_off import resolve_called_off
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.events.conversation_events import ConversationMoved
 from commerce_agent.domain.events.order_events import (
@@ -110,7 +111,7 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
         OrderCancelled | OrderExpired | OrderRefunded | OrderReversed: end_request,
     }),
     "stock": ForEach({
-        OrderPrepared: deduct_packed_goods,
+        OrderPrepared: withdraw_counted_when_packed,
     }),
     "follow-ups": ForEach({
         OrderLineSet: planning.plan_basket_reminder,
@@ -148,6 +149,10 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     "conversation states": Batch({
         OrderConfirmed | OrderPaid | OrderShipped | OrderDelivered | OrderCancelled | OrderExpired
         | OrderReopened | OrderCorrected | OrderPartPaid: update_chat_states,
+    }),
+    "orders that a chat called off": ForEach({
+        OrderCancelled | OrderExpired | OrderRefunded | OrderReversed
+        | OrderDelivered: resolve_called_off,
     }),
     "agreed recaps": ForEach({
         ProposalClosed: settle_yes,

@@ -34,6 +34,8 @@ from shared.kernel.ids import ConversationId, TenantId, new_id
 
 PLATFORM: Final = "platform"
 """The actor recorded for automatic changes."""
+CALLED_OFF_TICKET: Final = "called off "
+"""With an order's id, the source key of the ticket that says its chat has called it off."""
 _SLA_TIMERS: Final = ("first_reply", "resolution")
 MAX_CHECKLIST_ITEMS: Final = 50
 MAX_WATCHERS: Final = 50

@@ -155,6 +155,11 @@ class PaymentMethod(StrEnum):
         return self in (PaymentMethod.CASH, PaymentMethod.COD)
 
     @property
+    def without_courier(self) -> "PaymentMethod":
+        """The method for goods that reached the customer with no courier to collect for them."""
+        return PaymentMethod.CASH if self is PaymentMethod.COD else self
+
+    @property
     def needs_provider(self) -> bool:
         """True if a payment provider collects the money."""
         return self.manual_method is None

@@ -30,7 +30,7 @@ async def propose_hand_over(
         order.propose_hand_over(message_id, at=at)
 
 
-async def deduct_packed_goods(uow: UnitOfWork, event: OrderPrepared) -> None:
+async def withdraw_counted_when_packed(uow: UnitOfWork, event: OrderPrepared) -> None:
     """Goods that are being packed are in the shop, so no earlier count has missed them."""
     await uow.stock.withdraw_counted(await uow.orders.get(event.order_id))
 
@@ -93,6 +93,8 @@ async def _hand_over(uow: UnitOfWork, order: Order, *, actor: str) -> bool:
     was_silent = order.is_silent
     order.set_silent(True)  # until the handlers of its events have run
 
+    if order.is_in_shop and not await _has_courier(uow, order):
+        order.note_no_courier()
     if order.hand_over_gives_credit:
         await _give_credit(uow, order, actor=actor, at=at)
     elif not (order.status.is_paid or order.total.amount):
@@ -106,6 +108,11 @@ async def _hand_over(uow: UnitOfWork, order: Order, *, actor: str) -> bool:
     order.set_silent(was_silent)
     await process_rest(uow, order, at=at)
     return was_counted
+
+
+async def _has_courier(uow: UnitOfWork, order: Order) -> bool:
+    """Check for a booking, which has only a tracking number if staff made it elsewhere."""
+    return bool(order.tracking) or await uow.shipments.find_live(order.id) is not None
 
 
 async def _give_credit(uow: UnitOfWork, order: Order, *, actor: str, at: datetime) -> None:

@@ -390,8 +390,8 @@ async def _payment_method(
     if new.checkout is SaleKind.COUNTER or new.kind is not SaleKind.RECORDED:
         return new.payment_method
     method = for_delivery(new.payment_method or earlier, new.delivery)
-    if new.is_handed_over and method is PaymentMethod.COD and earlier is not PaymentMethod.COD:
-        return PaymentMethod.CASH  # no courier collects for goods that the customer has
+    if new.is_handed_over and method and earlier is not PaymentMethod.COD:
+        return method.without_courier
     return method
 
 

@@ -29,7 +29,7 @@ from commerce_agent.application.services.proposals.recaps import (
     propose_recap,
     with_later_messages,
 )
-from commerce_agent.application.services.tickets.opening import open_ticket
+from commerce_agent.application.services.tickets.called_off import report_called_off
 from commerce_agent.application.services.turns.context import (
     MAX_HISTORY_MESSAGES,
     build_turn,
@@ -42,7 +42,6 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
-from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.services.ai_modes import may_model_read
 from commerce_agent.domain.services.proposals.changes import (
     called_off,
@@ -55,8 +54,6 @@ from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, TurnId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.health.problems import ModelRole
 from shared.kernel.ids import ConversationId, new_id
 from shared.messaging.port import Claim, Postpone
@@ -307,19 +304,10 @@ async def _renew(
     for order_id, line in sorted(reading.handed_over.items()):
         await propose_hand_over(uow, order_id, message_id=line.id, at=line.at)
     for order in reading.cancelled:
-        await _report_cancellation(uow, order)
+        await report_called_off(uow, order)
     if reading.needs_no_reply and conversation.owner is not Owner.AI:
         await uow.messages.settle(conversation.id, MessageResolution.NOTHING_TO_ANSWER)
         await settle_waiting(uow, conversation)
-
-
-async def _report_cancellation(uow: UnitOfWork, order: Order) -> None:
-    """Open one ticket for the order. It is not linked, or its end would be told to the customer."""
-    text = SystemText("order_called_off", {"number": str(order.number)})
-    draft = TicketDraft.of_system(
-        text, priority=TicketPriority.MEDIUM, source_key=f"called off {order.id}"
-    )
-    await open_ticket(uow, draft, opened_by=PLATFORM)
 
 
 def _after(reading: Reading, chat: ChatToRead, stored: Sequence[Proposal]) -> list[Proposal]:

@@ -68,6 +68,11 @@ class HandOver(Fulfilment):
     def note_goods_left(self, *, by: datetime) -> None:
         self.left_by = by
 
+    def note_no_courier(self) -> None:
+        """Note that the goods left without a courier, so that the customer pays the shop."""
+        if self.payment_method is not None:
+            self.payment_method = self.payment_method.without_courier
+
     def give_credit_at_hand_over(self, *, at: datetime, term: timedelta | None, actor: str) -> None:
         """Let what is unpaid become a debt, due on the day that was agreed or after ``term``."""
         if self.is_due_at_hand_over:

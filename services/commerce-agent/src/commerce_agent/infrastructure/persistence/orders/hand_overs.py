@@ -10,6 +10,7 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.orders.queries import overviews_of
 from commerce_agent.infrastructure.persistence.orders.recorded_sales import (
+    IS_CALLED_OFF_IN_CHAT,
     IS_LISTED,
     IS_PROPOSED,
     SALE_TIME,
@@ -26,12 +27,25 @@ class SqlHandOverQueries(SqlQueries):
     async def list(
         self, tenant_id: TenantId, *, among: Collection[OrderId] | None = None
     ) -> Sequence[OrderOverview]:
-        """List up to `MAX_LISTED` sales, oldest first. Those that staff still have come last."""
+        """List up to `MAX_LISTED` sales, oldest first.
+
+        Those that a chat has called off come first, and those that staff still have come last.
+        """
         is_kept = orders.c.hand_over_declined_at.is_not(None) & ~IS_PROPOSED
         query = select(orders).where(orders.c.tenant_id == tenant_id, IS_LISTED)
         if among is not None:
             query = query.where(orders.c.id.in_(among))
-        query = query.order_by(is_kept, SALE_TIME, orders.c.id).limit(MAX_LISTED)
+        query = query.order_by(~IS_CALLED_OFF_IN_CHAT, is_kept, SALE_TIME, orders.c.id)
         async with Transaction(self._database, tenant_id) as tx:
-            found = await read_orders(tx.connection, tenant_id, query)
+            found = await read_orders(tx.connection, tenant_id, query.limit(MAX_LISTED))
             return await overviews_of(tx.connection, tenant_id, found)
+
+    async def called_off(self, tenant_id: TenantId, among: Collection[OrderId]) -> set[OrderId]:
+        """Return those of the sales that a chat has called off, and staff have not decided on."""
+        if not among:
+            return set()
+        query = select(orders.c.id).where(
+            orders.c.tenant_id == tenant_id, orders.c.id.in_(among), IS_CALLED_OFF_IN_CHAT
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            return set(await tx.connection.scalars(query))

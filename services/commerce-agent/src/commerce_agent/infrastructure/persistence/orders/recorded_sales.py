@@ -3,13 +3,16 @@
 from datetime import timedelta
 from typing import Final
 
-from sqlalchemy import DateTime, Time, and_, case, cast, func, or_, select, text
+from sqlalchemy import DateTime, Text, Time, and_, case, cast, exists, func, or_, select, text
 
+from commerce_agent.domain.entities.ticket import CALLED_OFF_TICKET
 from commerce_agent.domain.value_objects.delivery import END_OF_DAY
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
+from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
 from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import IS_PACKED, of_kind
 from commerce_agent.infrastructure.persistence.orders.tables import IS_UNDELIVERED, orders
+from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from shared.channels.waiting_sql import HAS_WAITING_REQUEST
 from shared.persistence.tables import tenants
 
@@ -42,9 +45,20 @@ _AWAITS_HAND_OVER: Final = and_(
     text(f"({HAS_WAITING_REQUEST}) is not true"),  # staff decide that first
 )
 IS_PROPOSED: Final = orders.c.hand_over_proposed_at.is_not(None)
-IS_LISTED: Final = _AWAITS_HAND_OVER & or_(IS_PROPOSED, ~IS_PACKED & (_PASSED_AT <= _NOW))
-"""A sale that a reading has proposed, or whose day has passed without packing."""
+IS_CALLED_OFF_IN_CHAT: Final = (
+    exists()
+    .where(
+        tickets.c.tenant_id == orders.c.tenant_id,
+        tickets.c.source_key == CALLED_OFF_TICKET + cast(orders.c.id, Text),
+        tickets.c.status.in_(UNSOLVED),
+    )
+    .correlate(orders)
+)
+"""An order that its chat has called off, until staff decide."""
+_IS_LISTED_BY_READING: Final = IS_PROPOSED | IS_CALLED_OFF_IN_CHAT
+IS_LISTED: Final = _AWAITS_HAND_OVER & or_(_IS_LISTED_BY_READING, ~IS_PACKED & (_PASSED_AT <= _NOW))
+"""A sale that a reading has proposed or called off, or whose day has passed without packing."""
 IS_FOR_TODAY: Final = and_(
-    _AWAITS_HAND_OVER, ~IS_PROPOSED, ~IS_PACKED, _DAY_START <= _NOW, _PASSED_AT > _NOW
+    _AWAITS_HAND_OVER, ~_IS_LISTED_BY_READING, ~IS_PACKED, _DAY_START <= _NOW, _PASSED_AT > _NOW
 )
 """A sale whose day has begun, until it `IS_LISTED`."""

@@ -25,6 +25,7 @@ from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
+from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
 from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from gateway.application.services.conversations.proposal_rights import (
     require_may_accept,
@@ -90,6 +91,7 @@ async def proposals_page(
     view: CurrentView,
     queries: Service[SqlProposalQueries],
     customers: Service[CustomerQueries],
+    hand_overs: Service[SqlHandOverQueries],
     setup: Service[SetupServices],
     cursor: Cursor = None,
 ) -> Response:
@@ -103,7 +105,7 @@ async def proposals_page(
         "console/proposals/page.html",
         page=page,
         chats=chats,
-        hand_overs=await load_hand_overs(view),
+        hand_overs=await load_hand_overs(view, hand_overs, queries),
         overdue_chats=await queries.overdue_chats(view.tenant_id),
         reading=await queries.reading_state(view.tenant_id),
         has_demo_model=(await setup.queries.demo_parts(view.tenant_id)).demo_model,
