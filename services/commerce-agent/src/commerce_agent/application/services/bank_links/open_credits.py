@@ -23,7 +23,7 @@ async def leave_to_staff(uow: UnitOfWork, lines: Sequence[BankLine]) -> None:
         line.record_candidates(_ids_to_store(found[line.id]))
 
 
-async def plan_search(uow: UnitOfWork, _: Sequence[OrderEvent]) -> None:
+async def plan_search(uow: UnitOfWork, events: Sequence[OrderEvent]) -> None:
     """Have the open credits searched again, now that an order asks for another amount."""
     if await uow.bank_matches.has_open_credits():
         await uow.tx.enqueue(bank_candidates_task())
