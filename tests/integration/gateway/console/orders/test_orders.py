@@ -124,6 +124,8 @@ async def test_unapplied_money_outlasts_its_ticket_until_it_is_refunded(
         refunds += re.findall(r"/console/payments/[\w-]+/refund", actions)
     page = await text_of(http, "/console/payments", owner | INDONESIAN)
     assert (page.count("Rp7.000"), "kembalikan kelebihan bayar" in page) == (2, False)
+    history = await text_of(http, f"/console/customers/{order['customer_id']}", owner | INDONESIAN)
+    assert ("kembalikan kelebihan bayar" in history, "overpayment" in history) == (True, False)
 
     closed = await http.post(
         f"/v1/crm/tickets/{tickets[0]}/move", json={"status": "closed"}, headers=orders_api.key

@@ -72,6 +72,18 @@ async def test_an_old_debt_is_owed_and_paid_but_is_no_sale(shirts, owner):
     assert await shirts.spent() == 0
 
 
+async def test_an_old_debt_shows_no_agreed_payment_method(shirts, owner):
+    settings = {"methods": ["bank_transfer"], "bank_accounts": [ACCOUNT]}
+    await shirts.must("PUT", "/payment-methods", settings)
+    debt = await old_debt(shirts, 185_000)
+    await pay(shirts, 185_000)
+
+    page = await shirts.http.get(f"/console/orders/{debt['id']}", headers=owner)
+
+    assert "<b>Cash</b>" in page.text
+    assert not re.search(r'class="badge[^>]*>\s*Bank transfer', page.text)
+
+
 async def test_an_old_debt_leaves_the_basket_and_raises_no_event_of_a_sale(shirts, gateway_db):
     basket = await shirts.must("POST", "/orders", {"customer_id": shirts.customer})
 

@@ -24,6 +24,7 @@ from commerce_agent.application.queries.customer_queries import (
 )
 from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.domain.entities.customer import CustomerNotFound
+from commerce_agent.domain.services.text.ticket_subjects import subject_in
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.customers.contact import VipRule
@@ -31,6 +32,7 @@ from commerce_agent.domain.value_objects.customers.phone import phone_search_dig
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.tenants.role import Viewer
+from commerce_agent.domain.value_objects.ticket_texts import TEXTS, SystemText
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
@@ -167,7 +169,8 @@ _TIMELINE = """
             LATERAL (SELECT id, number FROM orders
                      WHERE tenant_id = :tenant AND id = side.order_id OFFSET 0) paid
         UNION ALL
-        SELECT id, 'ticket', created_at, id, number::text, status, subject, NULL, NULL, NULL
+        SELECT id, 'ticket', created_at, id, number::text, status,
+               json_build_array(subject, system_text)::text, NULL, NULL, NULL
         FROM visible_tickets WHERE tenant_id = :tenant AND customer_id = :customer
     ) AS entries (id, kind, at, subject_id, number, status, text, amount, currency, messages)
     WHERE kind = ANY(:kinds)
@@ -207,12 +210,27 @@ def _items_text(lines_json: str, language: str) -> str:
     )
 
 
+def _ticket_text(ticket_json: str, language: str) -> str:
+    """Return a ticket's subject. The platform's own is stored in English, and is translated."""
+    subject, system_text = json.loads(ticket_json)
+    if language != Language.ENGLISH and system_text and system_text["code"] in TEXTS:
+        return subject_in(Language(language), SystemText(**system_text))
+    return str(subject)
+
+
+def _entry_text(row: Row[Any], language: str) -> str:
+    if row.kind == TimelineKind.TICKET:
+        return _ticket_text(row.text, language)
+    if row.kind == TimelineKind.ORDER and row.text:
+        return _items_text(row.text, language)
+    return row.text or ""
+
+
 def _to_entry(row: Row[Any], language: str) -> TimelineEntry:
-    has_items = row.kind == TimelineKind.ORDER and row.text
     return from_row(
         TimelineEntry,
         row._mapping,
         kind=TimelineKind(row.kind),
-        text=_items_text(row.text, language) if has_items else row.text or "",
+        text=_entry_text(row, language),
         amount=None if row.amount is None else Money(row.amount, row.currency),
     )
