@@ -71,6 +71,21 @@ async def test_the_page_says_whether_every_recorded_payment_has_arrived(bank):
     assert (compared["missing_receipt_count"], compared["later_receipt_count"]) == (1, 1)
 
 
+async def test_a_transfer_with_a_line_of_its_amount_waits_to_be_matched(bank):
+    await bank.reports(-100_000, ago=3)
+    for _ in range(2):
+        await bank.record(await bank.placed(), 112_000, paid_at=noon(2))
+    await bank.reports(112_000, "RINA OKTAVIANI", ago=2)
+    await bank.reports(-50_000, ago=1)
+    page = await bank.page()
+    assert ("does not show: 1." in page, "wait to be matched: 1." in page) == (True, True)
+
+    await bank.reports(112_000, "FAJAR NUGROHO", ago=1)
+    page = await bank.page()
+    assert "wait to be matched: 2." in page
+    assert ("does not show" in page, "Yes. The bank" in page) == (False, False)
+
+
 async def test_an_entry_counts_on_its_lines_day_and_a_reversed_one_not_at_all(bank):
     mistake = await bank.placed(("GAMIS-M", 2))
     await bank.record(mistake, 212_000, paid_at=noon(1))

@@ -1,5 +1,6 @@
 """The bank page: whether recorded payments have arrived, the bank's lines, and both balances."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
@@ -109,7 +110,7 @@ async def bank_page(
         url_with=partial(view.url_with, account=account, line=None),
         returned_ids={each.id for each in returned},
         open_count=comparison.open_lines.count + comparison.later_lines.count + len(returned),
-        **await _arrivals(view, queries, comparison, compared.balances),
+        **await _arrivals(view, queries, lines, comparison, compared.balances),
         **values,
     )
 
@@ -184,15 +185,33 @@ def _filter_of(show: str, comparison: BankComparison) -> BankLineFilter:
 
 
 async def _arrivals(
-    view: View, queries: BankComparisonQueries, comparison: BankComparison, balances: Balances
+    view: View,
+    queries: BankComparisonQueries,
+    lines: BankLineQueries,
+    comparison: BankComparison,
+    balances: Balances,
 ) -> dict[str, Any]:
-    """Return the transfers that the bank lacks, and the money that others have yet to pay out."""
-    missing: Sequence[RecordedEntry] = ()
+    """Return the transfers that the bank lacks, and the money that others have yet to pay out.
+
+    A transfer only waits to be matched while an unexplained line has its amount. If equal
+    transfers have too few lines, any of them may be the missing one, so all are listed.
+    """
+    unlinked: Sequence[RecordedEntry] = ()
+    arrived = Counter[int]()
     if comparison.missing_receipts.count:
-        missing = await queries.missing_receipts(
+        unlinked = await queries.missing_receipts(
             view.tenant_id, comparison.account.id, limit=MAX_PAGE_SIZE
         )
+        which = replace(comparison.open_lines_filter, is_credit=True)
+        page = await lines.list(view.tenant_id, which, limit=MAX_PAGE_SIZE)
+        arrived.update(line.whole_amount for line in page.data)
+    recorded = Counter(entry.amount for entry in unlinked)
+    lacking = recorded - arrived
     awaited = [
         held for held in balances.accounts if held.account.pays_out and held.balance.amount > 0
     ]
-    return {"missing_receipts": missing, "awaited_balances": awaited}
+    return {
+        "missing_receipts": [entry for entry in unlinked if entry.amount in lacking],
+        "unmatched_count": (recorded & arrived).total(),
+        "awaited_balances": awaited,
+    }
