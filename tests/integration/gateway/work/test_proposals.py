@@ -1,6 +1,7 @@
 """Staff record a proposal once, with their own rights and without a message to the customer."""
 
 import asyncio
+from datetime import timedelta
 from uuid import UUID
 
 import pytest
@@ -206,8 +207,18 @@ async def test_a_payment_settles_the_proof_and_is_announced_only_on_request(sale
     assert len(await sale.stored("sends", "body")) == notify
 
 
-@pytest.mark.parametrize(("amount", "waits"), [(200_000, False), (50_000, False), (100_000, True)])
-async def test_a_later_proof_is_work_only_if_it_may_show_the_rest(sale, work, amount, waits):
+@pytest.mark.parametrize(
+    ("amount", "hours", "waits"),
+    [
+        (200_000, 0.5, False),
+        (200_000, 20, False),
+        (50_000, 0.5, False),
+        (50_000, 3, True),
+        (100_000, 0.5, True),
+    ],
+)
+async def test_a_later_proof_is_work_only_if_it_may_show_the_rest(sale, work, amount, hours, waits):
+    sale.paid_at = utc_now() - timedelta(hours=hours)
     order = await sale.order()
     await sale.tap(order)
     await sale.tap(await sale.payment(order, amount, "bank_transfer"))

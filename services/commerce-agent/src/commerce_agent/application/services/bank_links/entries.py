@@ -107,7 +107,7 @@ async def account_name_of(uow: UnitOfWork, line: BankLine) -> str:
 async def confirmed_receipts(
     uow: UnitOfWork, order: Order, *, paid_at: datetime | None = None
 ) -> list[Payment]:
-    """Return the receipts booked from lines, which a report of their amount would only repeat.
+    """Return the confirmed transfers, which a report of their amount would only repeat.
 
     ``paid_at`` is when a proof or staff say that the money moved; by default now.
     """
@@ -118,16 +118,17 @@ async def confirmed_receipts(
     confirmed = []
     for receipt in await uow.payments.receipts_of(order.id):
         amount = receipt.balance.captured
+        confirmed_at = await _confirmed_at(uow, receipt, order) if amount > 0 else None
         has_code = receipt.recorded_by == MATCHER
         may_recur = order.is_payable and not has_code and is_round(amount, order.currency)
-        is_repeated = amount > 0 and is_same_transfer(
+        is_repeated = confirmed_at is not None and is_same_transfer(
             amount,
-            recorded_at=receipt.created_at,
+            recorded_at=confirmed_at,
             reported_at=reported_at,
             tenant=tenant,
             debts=[order] if may_recur else [],
         )
-        if is_repeated and await _is_booked_from_line(uow, receipt):
+        if is_repeated:
             confirmed.append(receipt)
     return confirmed
 
@@ -171,6 +172,22 @@ async def follow_correction(
     )
     if other is not None:
         await link_receipts(uow, other, [right])
+
+
+async def _confirmed_at(uow: UnitOfWork, receipt: Payment, order: Order) -> datetime | None:
+    """Return when a transfer was booked from a line, or acknowledged by staff in a chat.
+
+    An acknowledged one that equals the order's next payment does not count.
+    """
+    if await _is_booked_from_line(uow, receipt):
+        return receipt.created_at
+    is_acknowledged = (
+        receipt.status.has_money
+        and receipt.method != ManualMethod.CASH
+        and receipt.balance.captured != order.due_now.amount
+        and await uow.proposals.has_booked(receipt)
+    )
+    return (receipt.paid_at or receipt.created_at) if is_acknowledged else None
 
 
 async def _is_booked_from_line(uow: UnitOfWork, receipt: Payment) -> bool:

@@ -29,7 +29,6 @@ from commerce_agent.domain.entities.payments.proof import (
     ProofStatus,
     UnmatchedProof,
 )
-from commerce_agent.domain.entities.proposals.proposal import SAME_OCCASION
 from commerce_agent.domain.events.payment_events import CustomerProofUnmatched
 from commerce_agent.domain.services.orders.changes import is_change_void
 from commerce_agent.domain.services.payments.proof_matching import (
@@ -40,7 +39,6 @@ from commerce_agent.domain.services.payments.proof_matching import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payments import ManualMethod
 
 _UNCHECKED_AFTER: Final = timedelta(days=1)
 _MAX_PROOFS: Final = 10
@@ -314,8 +312,7 @@ async def _find_booked_transfer(uow: UnitOfWork, file: ProofFile, order: Order) 
 
     An unread file may show the next payment, unless the order is paid.
     """
-    from_lines = await confirmed_receipts(uow, order, paid_at=file.read_paid_at)
-    confirmed = from_lines or await _acknowledged_receipts(uow, order)
+    confirmed = await confirmed_receipts(uow, order, paid_at=file.read_paid_at)
     if not confirmed:
         return None
     latest = confirmed[-1]
@@ -325,21 +322,6 @@ async def _find_booked_transfer(uow: UnitOfWork, file: ProofFile, order: Order) 
     if file.read_amount:
         return latest if file.read_amount == latest.balance.captured else None
     return latest if order.status.is_paid else None
-
-
-async def _acknowledged_receipts(uow: UnitOfWork, order: Order) -> list[Payment]:
-    """Return the recent transfers from proposals, except one that equals the next payment."""
-    if not order.paid:
-        return []
-    return [
-        receipt
-        for receipt in await uow.payments.receipts_of(order.id)
-        if receipt.status.has_money
-        and receipt.method != ManualMethod.CASH
-        and receipt.balance.captured != order.due_now.amount
-        and await uow.proposals.has_booked(receipt)
-        and (receipt.paid_at or receipt.created_at) > await uow.now() - SAME_OCCASION
-    ]
 
 
 async def _reserve_again(uow: UnitOfWork, order: Order) -> bool:
