@@ -30,6 +30,7 @@ from commerce_agent.application.services.proposals.recaps import (
     with_later_messages,
 )
 from commerce_agent.application.services.tickets.called_off import report_called_off
+from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.services.turns.context import (
     MAX_HISTORY_MESSAGES,
     build_turn,
@@ -42,6 +43,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.services.ai_modes import may_model_read
 from commerce_agent.domain.services.proposals.changes import (
     called_off,
@@ -54,6 +56,8 @@ from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, TurnId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.health.problems import ModelRole
 from shared.kernel.ids import ConversationId, new_id
 from shared.messaging.port import Claim, Postpone
