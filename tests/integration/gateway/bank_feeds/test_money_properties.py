@@ -172,7 +172,10 @@ async def test_the_first_button_counts_no_money_twice(world, she):
 async def test_cards_lines_and_cash_count_once_in_any_order(
     store, shop, http, owner, seed, monkeypatch
 ):
-    """`ChatWorld.check` compares the books with the truth after each step and each tap."""
+    """`ChatWorld.check` compares the books with the truth after each step and each tap.
+
+    It fails if money is counted twice, or for the wrong customer.
+    """
     world = ChatWorld(store, shop, random.Random(seed), monkeypatch)
     she = CardOwner(world, Phone(http, owner, world.log))
     plan_stories(world, ChatStories(world, she), CHAT_DAYS, days=3)
