@@ -64,8 +64,8 @@ PROPOSALS = (
         file=f"{AGENT}/domain/services/proposals/payment_plans.py",
         old="    if proposed.is_outside_books:",
         new="    if False:",
-        tests=(_ANY_ORDER,),
-        says="== customer.owes",
+        tests=(f"{_QUESTIONS}::test_she_chooses_what_money_for_no_order_pays",),
+        says="== books",
     ),
     Mutant(
         name="false-claim-hides-booked-money",
