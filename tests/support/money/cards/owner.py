@@ -23,6 +23,7 @@ class CardOwner:
         self.ledger = world.ledger
         self.phone = phone
         self.rng = world.rng
+        self._answered = set()
 
     async def look_in(self):
         """A story: she does some of the cards and some of the lines, whichever first."""
@@ -82,6 +83,7 @@ class CardOwner:
         with_order = json.loads(first.attrs["hx-vals"]).get("payment")
         card_id = UUID(with_order or _ID.search(card.id)[0])
         payment = self.ledger.cards.get(card_id)
+        self._answered.add(payment)
 
         await self.phone.tap(_true_answer(card, payment, self.ledger) or first)
         await self.world.check(payment)
@@ -114,6 +116,9 @@ class CardOwner:
             dialog = await self.phone.tap(button)
             self.world.log(f"is offered {[label_of(c) for c in dialog.css('.bank-candidate')]}")
             button = await self._true_choice(dialog, payment)
+            # Its card has booked an equal transfer's money, so no other card will come.
+            if button is None and payment in self._answered and payment.receipt is None:
+                return await self._find_order(dialog, payment.customer)
         if button is None:
             return False
 
@@ -135,6 +140,13 @@ class CardOwner:
             elif self._is_true(candidate, button, payment):
                 return button
         return None
+
+    async def _find_order(self, dialog, customer):
+        form = await self.phone.tap(dialog.css_first('[hx-get$="/orders"]'))
+        hers = [row for row in form.css("#order-choices .choice") if customer.name in row.text()]
+        if hers:
+            await self._save(form, order=hers[0].css_first("input").attrs["value"])
+        return bool(hers)
 
     def _is_true(self, candidate, button, payment):
         if payment.customer.name not in button.text():
