@@ -264,6 +264,17 @@ async def test_a_line_after_her_earlier_instalment_may_be_the_next(bank, work, i
     assert "Towards the debt of Rina" in await bank.page(f"/lines/{line}/candidates")
 
 
+async def test_a_line_after_his_payment_takes_a_choice_beside_her_equal_debt(bank, work):
+    await customer(bank, "Rina", owes=50_000)
+    chat = await work.chat({"customer_id": await customer(bank, "Budi", owes=300_000)})
+    earlier = replace(payment(amount=50_000), paid_at=utc_now() - timedelta(hours=14))
+    await record(bank, await work.propose(chat, earlier))
+
+    line = await bank.reports(50_000, "CR", booked_at=utc_now().isoformat())
+
+    assert (await bank.first_button(line)).endswith("/candidates")
+
+
 async def test_a_part_with_his_name_is_offered_for_a_sale_without_a_way_to_pay(bank, work):
     await record(bank, await work.proposed_order(await chat_of(bank, work, "Budi")))
 

@@ -155,7 +155,7 @@ def _prevails(line: BankLine, best: Candidate, other: Candidate) -> bool:
         return best.is_recorded and not is_rival(line, best, other)
     if other.paid_by:
         return best.is_recorded
-    if other.is_instalment and best.precedes(line):
+    if other.dues and best.is_recorded and best.precedes(line):
         return False
     return _is_recorded_instead(line, best, other) or not other.can_be_accepted
 
