@@ -137,7 +137,8 @@ class CardOwner:
             if "Check the other transfer" in button.text():
                 if undo := await self._undo_if_wrong(button, payment):
                     return undo
-            elif self._is_true(candidate, button, payment):
+                button = candidate.css_first("button")  # that one was hers too
+            if self._is_true(candidate, button, payment):
                 return button
         return None
 
