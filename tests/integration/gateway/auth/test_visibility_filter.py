@@ -32,6 +32,7 @@ UNFILTERED = (
     "AS chat FROM customers",
     "SELECT bool_and(via.is_test)",  # whether a customer is a test customer
     "conversations.customer_id = (SELECT orders.customer_id",  # whether the buyer has a chat
+    "tickets.source_key = ",  # whether an order seems to be called off
     # The next rank on a board.
     "INSERT INTO tickets",
 )

@@ -21,7 +21,9 @@ async def test_a_few_taps_make_the_books_match_the_bank(bank, gateway_db, owner)
     fee = await bank.reports(-17_000, "BIAYA ADM", ago=2)
     banked = await bank.reports(500_000, "SETORAN TUNAI", ago=1)
     await bank.reports("111215.50", QRIS_SETTLEMENT)
-    await bank.reports(212_000, "TRSF E-BANKING CR 2511/FTSCY/WS95031 212000.00SITI AMINAH")
+    by_amount = await bank.reports(
+        212_000, "TRSF E-BANKING CR 2511/FTSCY/WS95031 212000.00SITI AMINAH"
+    )
     part = await bank.reports(150_000, "BI-FAST CR TRANSFER DR 009 RINA MARLINA")
     await bank.reports(1_000_000, "TRSF E-BANKING CR DARI SUAMI")
     await bank.reports(-1_000_000, "TARIKAN ATM")
@@ -41,7 +43,8 @@ async def test_a_few_taps_make_the_books_match_the_bank(bank, gateway_db, owner)
         assert await page_problems(page) == []
 
         await press("Use the bank's opening balance")
-        await press(f"Pays {suggested['number']}")
+        await press("Choose what it is", f"#line-{by_amount}")
+        await press(f"Pays {suggested['number']}", "#modal")
         await press("From QRIS, fee Rp784")
         await press("Undo", "#toast")
         await press("From QRIS, fee Rp784")
