@@ -103,17 +103,16 @@ async def chat(shop, *webhooks):
         await until(lambda: shop.stack.database.fetchval(waiting))
 
 
-async def record_in_two_taps(page, stack):
+async def record_in_one_tap(page, stack):
     await stack.database.jump(200)  # the chat goes quiet
     await until(lambda: stack.database.fetchval("SELECT count(*) = 2 FROM proposals"))
     await page.goto(f"{stack.base_url}/console/proposals")
     assert await page_problems(page) == []
-    for left in (1, 0):
-        await tap(page, "Catat")
-        await expect(page.locator(".proposal")).to_have_count(left)
+    await tap(page, "Catat dengan pembayarannya")
+    await expect(page.locator(".proposal")).to_have_count(0)
 
 
-async def test_she_sells_from_her_phone_and_records_it_in_two_taps(
+async def test_she_sells_from_her_phone_and_records_it_in_one_tap(
     tmp_path, embedded_postgres, browser, waha, llm
 ):
     waha.engine = "GOWS"
@@ -151,7 +150,7 @@ async def test_she_sells_from_her_phone_and_records_it_in_two_taps(
             [conversation] = await shop.conversations()
             await page.goto(f"{stack.base_url}/console/inbox/{conversation['id']}")
             await expect(page.get_by_text(OFFER)).to_be_visible()
-            await record_in_two_taps(page, stack)
+            await record_in_one_tap(page, stack)
             assert troubles == []
 
         is_idle = "SELECT count(*) = 0 FROM queue_messages WHERE available_at <= platform_now()"

@@ -83,21 +83,21 @@ def _has_card(message_id: ColumnElement[UUID]) -> ColumnElement[bool]:
     )
 
 
-_HAS_PROOF_WITHOUT_CARD: Final = (
-    exists()
+_ALL_PROOFS_HAVE_CARDS: Final = (
+    select(func.bool_and(_has_card(payment_proofs.c.id)))
     .where(
         payment_proofs.c.tenant_id == TENANT,
         payment_proofs.c.order_id == orders.c.id,
         payment_proofs.c.status == ProofStatus.WAITING,
-        ~_has_card(payment_proofs.c.id),
     )
     .correlate(orders)
+    .scalar_subquery()
 )
 _PROOFS: Final = union_all(
     items_of(
         orders,
         orders.c.proof_at.is_not(None),
-        _HAS_PROOF_WITHOUT_CARD,
+        _ALL_PROOFS_HAVE_CARDS.is_not(True),
         opened_at=orders.c.proof_at,
         is_test=orders.c.is_test,
         alerts=Alerts.OVERDUE,
