@@ -86,7 +86,8 @@ def follow_order(
 
     Otherwise it goes to the recorded order that was to be changed, or stays without an order.
     """
-    content, sale = payment.content, ended.content
+    content = payment.content
+    sale = ended.content
     assert isinstance(content, ProposedPayment)
     assert isinstance(sale, ProposedOrder)
     heirs = (

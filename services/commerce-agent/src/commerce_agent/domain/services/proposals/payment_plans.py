@@ -35,12 +35,12 @@ class PaymentPlan:
     orders: Sequence[Order] = ()
     """The orders that it pays, in turn."""
     rest: Money | None = None
-    """What stays due on them."""
+    """The amount that stays due on them."""
     surplus: Money | None = None
-    """What stays the customer's, to refund or to use later."""
+    """The amount that stays the customer's, to refund or to use later."""
     old_debt: Money | None = None
     rounding: Money | None = None
-    """What is added to the last order's total."""
+    """The amount that is added to the last order's total."""
 
 
 def amount_to_book(
