@@ -13,7 +13,7 @@ PROPOSALS = (
     Mutant(
         name="proposal-doubles-a-sale",
         breaks="a proposal is accepted although staff have not seen a similar order",
-        file=f"{AGENT}/application/services/proposals/service.py",
+        file=f"{AGENT}/application/services/proposals/acceptance.py",
         old="if any(each.id not in acceptance.distinct_from for each in books.similar):",
         new="if False:",
         tests=(

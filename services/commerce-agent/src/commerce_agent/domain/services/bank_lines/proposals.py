@@ -9,13 +9,16 @@ from uuid import UUID
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.proposals.content import (
     ProposalKind,
+    ProposedLine,
     ProposedOrder,
     ProposedPayment,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
+from commerce_agent.domain.services.proposals.estimates import estimate_goods, estimate_total
 from commerce_agent.domain.value_objects.catalogue.prices import offer
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
+from shared.kernel.money import Money
 
 
 class CustomersProposal(NamedTuple):
@@ -68,30 +71,11 @@ class OpenProposal:
 
 def asked_amounts(order: ProposedOrder, variants: Mapping[VariantId, Variant]) -> frozenset[int]:
     """Return a proposed order's deposit, and the total that the shop named or else an estimate."""
-    total = order.stated_total.amount if order.stated_total else _estimate(order, variants)
-    deposit = order.deposit.amount if order.deposit else 0
-    return frozenset(amount for amount in (total, deposit) if amount > 0)
+    goods = estimate_goods(order.lines, [_list_price(line, variants) for line in order.lines])
+    total = order.stated_total or estimate_total(goods, order.deal)
+    return frozenset(asked.amount for asked in (total, order.deposit) if asked and asked.amount > 0)
 
 
-def _estimate(order: ProposedOrder, variants: Mapping[VariantId, Variant]) -> int:
-    """Add up what a customer can work out from the chat and the catalogue.
-
-    It only leads staff to the proposal, whose own price is the one that is booked.
-    """
-    goods = 0
-    for line in order.lines:
-        variant = variants.get(line.variant_id) if line.variant_id else None
-        listed = offer(variant, None, line.quantity).price if variant else None
-        price = line.agreed_price or listed
-        if price is None:
-            return 0
-        goods += price.amount * line.quantity
-
-    deal = order.deal
-    if deal.goods_total:
-        goods = deal.goods_total.amount
-    elif deal.discount:
-        goods -= deal.discount.amount
-    elif deal.percent:
-        goods -= goods * deal.percent // 100
-    return goods + (deal.shipping_fee.amount if deal.shipping_fee else 0)
+def _list_price(line: ProposedLine, variants: Mapping[VariantId, Variant]) -> Money | None:
+    variant = variants.get(line.variant_id) if line.variant_id else None
+    return offer(variant, None, line.quantity).price if variant else None

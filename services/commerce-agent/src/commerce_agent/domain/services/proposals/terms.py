@@ -7,6 +7,7 @@ from decimal import Decimal
 from typing import Final, Literal, TypeAlias
 
 from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
+from commerce_agent.domain.services.proposals.estimates import estimate_goods, estimate_total
 from commerce_agent.domain.services.proposals.evidence import (
     UnwrittenAmount,
     amounts_in,
@@ -56,8 +57,8 @@ class TermsCheck:
         )
         priced = zip(reported.lines, self.list_prices, strict=True)
         lines = tuple(self._line(line, listed, before.lines) for line, listed in priced)
-        goods = self._sum(lines)
-        deal = self._discount(before.deal, goods)
+        goods = estimate_goods(lines, self.list_prices)
+        deal = self._discount(before.deal, _number(goods))
         deal = replace(deal, shipping_fee=self._fee(before.deal.shipping_fee))
         total = self._total(before.stated_total, deal, goods)
         own = replace(reported, lines=lines, deal=deal, stated_total=total)
@@ -110,16 +111,11 @@ class TermsCheck:
             holds = self._is_granted("free_shipping")
         return fee if holds else before
 
-    def _total(self, before: Money | None, deal: DealTerms, goods: Decimal | None) -> Money | None:
+    def _total(self, before: Money | None, deal: DealTerms, goods: Money | None) -> Money | None:
         total = self.reported.stated_total
         if total is None or total == before:
             return total
-        goods = _number(deal.goods_total) or goods
-        fee = _number(deal.shipping_fee or self.usual_fee) or 0
-        usual = None
-        if goods is not None:
-            discount = _number(deal.discount) or goods * (deal.percent or 0) / 100
-            usual = goods - discount + fee
+        usual = _number(estimate_total(goods, deal, usual_fee=self.usual_fee))
         number = as_number(total)
         holds = self._holds("total", {number, number - self._said_fee}, number, usual)
         return total if holds else None
@@ -211,16 +207,6 @@ class TermsCheck:
         return (
             bool(others) and is_offered and not of_customer(naming) and "gift" not in self.said_in
         )
-
-    def _sum(self, lines: Sequence[ProposedLine]) -> Decimal | None:
-        """Estimate the goods' price. ``None`` if a line has none."""
-        total = Decimal(0)
-        for line, listed in zip(lines, self.list_prices, strict=True):
-            price = line.agreed_price or listed
-            if price is None:
-                return None
-            total += as_number(price) * line.quantity
-        return total
 
     @property
     def _said_fee(self) -> Decimal:

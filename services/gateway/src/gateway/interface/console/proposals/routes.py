@@ -10,9 +10,10 @@ from pydantic import Field
 
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
+from commerce_agent.application.services.proposals.acceptance import Acceptance
 from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
-from commerce_agent.application.services.proposals.service import Acceptance, ProposalService
+from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedPayment

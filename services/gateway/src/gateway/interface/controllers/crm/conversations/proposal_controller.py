@@ -8,9 +8,10 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Query
 from pydantic import Field
 
+from commerce_agent.application.services.proposals.acceptance import Acceptance
 from commerce_agent.application.services.proposals.orders import DifferenceKind
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
-from commerce_agent.application.services.proposals.service import Acceptance, ProposalService
+from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.proposals.content import (
     PaymentBasis,

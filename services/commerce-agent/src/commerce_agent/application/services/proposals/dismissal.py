@@ -1,0 +1,75 @@
+"""Closes a proposal without recording it, in the caller's transaction."""
+
+from datetime import datetime
+from uuid import UUID
+
+from commerce_agent.application.services.conversations.recorded_proposals import (
+    close_recorded,
+    find_in_books,
+)
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.proposals.content import (
+    ProposedOrder,
+    ProposedPayment,
+)
+from commerce_agent.domain.entities.proposals.proposal import (
+    PossibleDuplicate,
+    Proposal,
+    ProposalStatus,
+)
+
+
+async def dismiss_proposal(
+    uow: UnitOfWork,
+    proposal: Proposal,
+    conversation: Conversation,
+    *,
+    same_as: UUID | None,
+    keeps_money: bool,
+) -> None:
+    """Close a locked proposal as dismissed, or as recorded elsewhere if the books hold it."""
+    proposal.require_open()
+    at = await uow.now()
+    books = await find_in_books(uow, proposal, conversation.customer_id)
+    if books.is_recorded or same_as in {each.id for each in books.similar}:
+        proposal.close(
+            ProposalStatus.RECORDED_ELSEWHERE,
+            at=at,
+            recorded_as=books.recorded_as or same_as,
+        )
+        await uow.flush()
+        await close_recorded(uow, conversation)
+    elif same_as is not None:
+        raise PossibleDuplicate
+    else:
+        await _close_with_payments(uow, proposal, at=at, keeps_money=keeps_money)
+
+
+def answers_proofs(dismissed: Proposal) -> bool:
+    """Check whether a dismissal says that money has not come, or is in the books already."""
+    content = dismissed.content
+    if not isinstance(content, ProposedPayment):
+        return False
+    return content.is_question or dismissed.was_recorded_elsewhere
+
+
+async def _close_with_payments(
+    uow: UnitOfWork, proposal: Proposal, *, at: datetime, keeps_money: bool
+) -> None:
+    """Dismiss a proposal with its payments. Those of a change go to the order that stands."""
+    content = proposal.content
+    original_id = content.replaces if isinstance(content, ProposedOrder) else None
+    others = await uow.proposals.of_conversation(proposal.conversation_id)
+    payments = [other for other in others if other.pays(proposal.id)]
+
+    proposal.close(ProposalStatus.DISMISSED, at=at)
+    for payment in payments:
+        if original_id:
+            payment.move_payment(original_id)
+        elif (
+            keeps_money and isinstance(payment.content, ProposedPayment) and payment.content.amount
+        ):
+            uow.proposals.add(payment.without_order(at=at))
+        else:
+            payment.close(ProposalStatus.DISMISSED, at=at)

@@ -1,0 +1,97 @@
+"""Places the order of an accepted proposal."""
+
+from collections.abc import Callable, Collection
+from contextlib import AbstractAsyncContextManager
+from dataclasses import dataclass, replace
+
+from commerce_agent.application.services.conversations.hand_over import language_for
+from commerce_agent.application.services.conversations.recorded_proposals import (
+    find_in_books,
+)
+from commerce_agent.application.services.notifications.confirmations import send_confirmation
+from commerce_agent.application.services.orders.changes import OrderChanges
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
+from commerce_agent.application.services.proposals.acceptance import (
+    Acceptance,
+    require_new,
+)
+from commerce_agent.application.services.proposals.locks import (
+    lock_current,
+)
+from commerce_agent.application.services.proposals.orders import new_order
+from commerce_agent.application.services.proposals.review import ProposalReview
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.proposals.content import (
+    ProposedOrder,
+    ProposedPayment,
+)
+from commerce_agent.domain.entities.proposals.proposal import (
+    Proposal,
+    ProposalStatus,
+)
+from commerce_agent.domain.services.payments.near_amounts import near_due_now
+from commerce_agent.domain.value_objects.ids import OrderId
+
+
+@dataclass(frozen=True, slots=True)
+class OrderPlacement:
+    """Places the order and closes its proposal in one transaction."""
+
+    uow: UnitOfWorkFactory
+    orders: StaffOrderService
+    changes: OrderChanges
+    all_or_nothing: Callable[[], AbstractAsyncContextManager[None]]
+
+    async def place(
+        self, review: ProposalReview, proposed: ProposedOrder, acceptance: Acceptance
+    ) -> Proposal:
+        assert review.total is not None
+        tenant_id = review.proposal.tenant_id
+        if proposed.replaces is not None:
+            require_new(review.books, acceptance)
+            await self.changes.close_payment(tenant_id, proposed.replaces)
+        async with self.all_or_nothing():
+            async with self.uow(tenant_id) as uow:
+                proposal, conversation = await lock_current(uow, review.proposal.id)
+                customer_id = conversation.customer_id
+                await uow.orders.find_draft(customer_id)  # waits for an order that is being placed
+                require_new(await find_in_books(uow, proposal, customer_id), acceptance)
+                proposal.close(ProposalStatus.ACCEPTED, at=await uow.now(), actor=acceptance.actor)
+                await uow.commit()
+            new = new_order(proposed, customer_id, actor=acceptance.actor, notify=acceptance.notify)
+            await self.orders.place(
+                tenant_id,
+                replace(new, corrects_stock=acceptance.corrects_stock),
+                actor=acceptance.actor,
+                order_id=OrderId(proposal.id),
+                expected_total=review.total.amount,
+                notify=acceptance.notify,
+                warnings=[],
+            )
+            # A change has its own notification.
+            if acceptance.notify and not (proposed.replaces or proposed.is_handed_over):
+                await self._confirm_unpaid(proposal)
+        return proposal
+
+    async def _confirm_unpaid(self, accepted: Proposal) -> None:
+        """Send the confirmation and how to pay, unless the customer has paid."""
+        async with self.uow(accepted.tenant_id) as uow:
+            conversation = await uow.conversations.get(accepted.conversation_id)
+            order = await uow.orders.get(OrderId(accepted.id))
+            customer = await uow.customers.get(order.customer_id)
+            proposals = await uow.proposals.of_conversation(conversation.id)
+            if not (customer.blocked or _is_covered(order, proposals)):
+                language = await language_for(uow, conversation)
+                await send_confirmation(uow, conversation, order, language)
+            await uow.commit()
+
+
+def _is_covered(order: Order, proposals: Collection[Proposal]) -> bool:
+    """Check whether proposed payments reach all that the customer would be asked for now."""
+    amounts = (
+        each.content.amount or order.outstanding
+        for each in proposals
+        if isinstance(each.content, ProposedPayment) and each.pays(order.id)
+    )
+    return sum(each.amount for each in amounts) >= near_due_now(order).low
