@@ -140,6 +140,49 @@ async def test_a_statement_gives_each_receipt_its_payers_line_and_the_last_one_t
     assert paid == [[orders[index]["id"]] for index in (0, 2, 1)]
 
 
+async def debt_of(bank, customer_id, amount=PRICE):
+    """Give a customer a debt, and return it as an order."""
+    path = f"/customers/{customer_id}/opening-balances"
+    return await bank.must("POST", path, {"amount": rupiah(amount)})
+
+
+async def regulars(bank):
+    """Return two customers, each with a linked line from somebody else's account."""
+    keys = []
+    for name, sender in (("Ibu Siti Aminah", "JOKO SUSILO"), ("Rina Wati", "JOKO PRIYONO")):
+        order = await bank.placed(name=name)
+        line = await line_and_receipt(bank, order, f"TRSF 0101 {sender}", is_line_first=False)
+        assert await bank.is_explained(line)
+        keys.append(order["customer_id"])
+    return keys
+
+
+@pytest.mark.parametrize("senders", [("JOKO SUSILO kue", "JOKO PRIYONO"), ("SITI", "RINA")])
+async def test_an_earlier_sender_or_a_first_name_puts_her_first_among_many(bank, senders):
+    debts = [await debt_of(bank, key) for key in await regulars(bank)]
+    for _ in range(26):
+        await customer(bank, "Budi", owes=PRICE)
+
+    for debt, sender in zip(debts, senders, strict=True):
+        line = await bank.reports(PRICE, f"TRSF 0202 {sender}", booked_at=utc_now().isoformat())
+
+        button = await bank.first_button(line)
+        assert button.endswith("/candidates")
+        assert debt["id"] in bank.first_choice(await bank.page(button))
+
+
+@BOTH_ORDERS
+@pytest.mark.parametrize("sender", ["JOKO SUSILO", "SITI"])
+async def test_a_hint_links_nothing_beside_a_rival(bank, sender, is_line_first):
+    siti, _ = await regulars(bank)
+    hers = await debt_of(bank, siti)
+    await bank.placed(name="Budi")
+
+    line = await line_and_receipt(bank, hers, f"TRSF {sender}", is_line_first=is_line_first)
+
+    assert not await bank.is_explained(line)
+
+
 async def test_equal_expenses_are_interchangeable(bank):
     fee = {"category": "fees", "method": "bank_transfer", "amount": 2_500}
     for _ in range(12):

@@ -131,6 +131,10 @@ class BankMatchStore(Protocol):
         """Return the orders that lines of about these amounts have paid since ``start``."""
         ...
 
+    async def linked_texts(self, *, limit: int) -> list[tuple[UUID, str]]:
+        """Return the customer and the text of the newest lines that are linked to a receipt."""
+        ...
+
     async def orders_paid_with(
         self, amounts: Collection[int], *, start: datetime
     ) -> set[tuple[int, OrderId]]:

@@ -33,6 +33,7 @@ from commerce_agent.domain.services.bank_lines.candidates import (
     to_candidate,
 )
 from commerce_agent.domain.services.bank_lines.dating import BankCalendar
+from commerce_agent.domain.services.bank_lines.hints import MAX_EARLIER_LINES, PayerHints
 from commerce_agent.domain.services.bank_lines.matching import RecordedEntry, is_older, is_round
 from commerce_agent.domain.services.bank_lines.proposals import OpenProposal, asked_amounts
 from commerce_agent.domain.services.bank_lines.ranking import (
@@ -67,6 +68,7 @@ async def find_candidates(
     new_entry: RecordedEntry | None = None,
     taken: Collection[UUID] = (),
     proposal_amounts: Mapping[UUID, int] | None = None,
+    with_hints: bool = True,
 ) -> dict[UUID, list[Candidate]]:
     """Return each line's candidates, the likeliest first. An explained line has none.
 
@@ -74,6 +76,7 @@ async def find_candidates(
         new_entry: An entry that is being recorded. It takes the place of its orders.
         taken: The entries that the transaction has linked, but not yet written.
         proposal_amounts: What proposals would book, where the caller has priced them.
+        with_hints: Order equal candidates by `PayerHints`. No automatic link may rest on them.
     """
     found: dict[UUID, list[Candidate]] = {line.id: [] for line in lines}
     unexplained = [line for line in lines if not line.is_explained]
@@ -89,7 +92,7 @@ async def find_candidates(
         if new_entry is not None:
             entries = [new_entry, *(entry for entry in entries if new_entry.id not in entry.ids)]
             orders = [order for order in orders if order.id not in new_entry.order_ids]
-        found |= await _search(uow, own, entries, orders, proposals)
+        found |= await _search(uow, own, entries, orders, proposals, with_hints=with_hints)
     return found
 
 
@@ -157,7 +160,9 @@ async def without_other_names(
     tenant = await uow.tenants.get(uow.tx.tenant_id)
     own = payer_words(await uow.bank_matches.customer_name(customer_id))
     customers = await _customers_named_by(uow, lines, tenant)
-    return [line for line in lines if not names_other(sender_words(line, tenant), own, customers)]
+    return [
+        line for line in lines if not names_other(sender_words(line.text, tenant), own, customers)
+    ]
 
 
 def _searched_span(lines: Sequence[BankLine]) -> tuple[datetime, datetime]:
@@ -171,6 +176,8 @@ async def _search(
     entries: Sequence[RecordedEntry],
     open_orders: Sequence[OpenOrder],
     proposals: Sequence[OpenProposal],
+    *,
+    with_hints: bool,
 ) -> dict[UUID, list[Candidate]]:
     start, end = _searched_span(lines)
     items: list[Item] = [*entries, *open_orders]
@@ -207,9 +214,12 @@ async def _search(
 
     doubtful = [line for line in lines if any(each.is_from_customer for each in fitting[line.id])]
     customers = await _customers_named_by(uow, doubtful, tenant)
+    hints = await _payer_hints(uow, tenant) if with_hints and doubtful else None
     found = {}
     for line in lines:
-        ranked = rank(line, fitting[line.id], tenant, arrived=arrived, customers=customers)
+        ranked = rank(
+            line, fitting[line.id], tenant, arrived=arrived, customers=customers, hints=hints
+        )
         likely = [each for each in ranked if each.is_likely]
         others = []
         own = [each for each in likely if each.is_named and not each.names_other]
@@ -221,7 +231,9 @@ async def _search(
             others += repeats.get(line.id, [])
         if others:
             candidates = [*fitting[line.id], *others]
-            ranked = rank(line, candidates, tenant, arrived=arrived, customers=customers)
+            ranked = rank(
+                line, candidates, tenant, arrived=arrived, customers=customers, hints=hints
+            )
         found[line.id] = ranked
     return found
 
@@ -230,9 +242,14 @@ async def _customers_named_by(
     uow: UnitOfWork, lines: Sequence[BankLine], tenant: Tenant
 ) -> set[frozenset[str]]:
     """Return the `payer_words` of the customers whose names these lines may have."""
-    words = {word for line in lines for word in sender_words(line, tenant)}
+    words = {word for line in lines for word in sender_words(line.text, tenant)}
     names = await uow.bank_matches.customer_names(words) if words else []
     return {name for name in map(payer_words, names) if name <= words}
+
+
+async def _payer_hints(uow: UnitOfWork, tenant: Tenant) -> PayerHints:
+    linked = await uow.bank_matches.linked_texts(limit=MAX_EARLIER_LINES)
+    return PayerHints.of([(payer_id, sender_words(text, tenant)) for payer_id, text in linked])
 
 
 async def _open_proposals(
@@ -263,7 +280,7 @@ def _proposed(
     """Return the proposals that a credit's amount fits, and the others whose customer it names."""
     if not (proposals and line.is_credit):
         return [], []
-    words = sender_words(line, tenant)
+    words = sender_words(line.text, tenant)
     by_amount = []
     by_name = []
     for proposal in proposals:
@@ -312,7 +329,7 @@ async def _instalments(
     debtors = [debtor for debtor in _debtors(open_orders) if debtor.words]
     named = []
     for line in lines:
-        words = sender_words(line, tenant)
+        words = sender_words(line.text, tenant)
         named += [(line, debtor) for debtor in debtors if debtor.words <= words]
     ids = {debt.id for _, debtor in named for debt in debtor.debts}
     orders = {order.id: order for order in await uow.bank_matches.read_orders(ids)}
@@ -340,7 +357,7 @@ async def _mistakes(
 
     pairs = []
     for line in lines:
-        words = sender_words(line, tenant)
+        words = sender_words(line.text, tenant)
         named = (paid for name in by_name if name <= words for paid in by_name[name])
         pairs += [
             (line, each) for each in named if abs(each.amount - line.whole_amount) <= distance

@@ -35,7 +35,7 @@ async def link_lines(
     free = {entry.id: entry for entry in entries}
     taken: set[UUID] = set()
     while waiting := _with_equal_entry(lines, list(free.values())):
-        ranked = await find_candidates(uow, waiting, taken=taken)
+        ranked = await find_candidates(uow, waiting, taken=taken, with_hints=False)
         links = [pair for pair in certain_links(waiting, ranked, calendar) if pair[1].id in free]
         if not links:
             break
@@ -58,7 +58,7 @@ async def lock_certain_line(
     if not lines:
         return None
     calendar = BankCalendar.of(await uow.tenants.get(uow.tx.tenant_id))
-    ranked = await find_candidates(uow, lines, new_entry=entry)
+    ranked = await find_candidates(uow, lines, new_entry=entry, with_hints=False)
     links = certain_links(lines, ranked, calendar)
     return next((line for line, linked in links if linked.id == entry.id), None)
 

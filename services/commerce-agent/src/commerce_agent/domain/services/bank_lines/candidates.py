@@ -98,6 +98,8 @@ class Candidate:
     """True if the line's text has the payer's name."""
     names_other: bool = False
     """True if the line's text has another customer's name instead, and no code speaks for it."""
+    hint_count: int = 0
+    """As `PayerHints.count` gives it. It never changes the confidence."""
     fits_other_line: bool = False
     """True if its entries could as well be corrected to another unexplained line."""
     is_repeat: bool = False
@@ -194,6 +196,10 @@ class Candidate:
     def payer_words(self) -> frozenset[str]:
         return payer_words(self.payer)
 
+    @cached_property
+    def first_name(self) -> str:
+        return next(iter(_without_titles(self.payer)), "")
+
     @property
     def unrecorded(self) -> int:
         """The amount that a courier paid beyond the entries. Staff have to record it first."""
@@ -241,7 +247,11 @@ def name_words(text: str) -> list[str]:
 
 def payer_words(name: str) -> frozenset[str]:
     """Return a name's first two words. Banks print no title, and cut off a long name's end."""
-    return frozenset([word for word in name_words(name) if word not in _TITLES][:2])
+    return frozenset(_without_titles(name)[:2])
+
+
+def _without_titles(name: str) -> list[str]:
+    return [word for word in name_words(name) if word not in _TITLES]
 
 
 def rough_fits(lines: Sequence[BankLine], items: Sequence[Item]) -> Iterator[Fit[Item]]:

@@ -20,6 +20,7 @@ from commerce_agent.domain.services.bank_lines.candidates import (
     name_words,
 )
 from commerce_agent.domain.services.bank_lines.dating import BankCalendar
+from commerce_agent.domain.services.bank_lines.hints import PayerHints
 from commerce_agent.domain.services.bank_lines.matching import (
     A_DAY,
     MAX_GAP,
@@ -45,6 +46,7 @@ def rank(
     *,
     arrived: OpenCredits,
     customers: Collection[frozenset[str]] = (),
+    hints: PayerHints | None = None,
 ) -> list[Candidate]:
     """Rate a line's candidates, and return the likeliest first.
 
@@ -54,12 +56,12 @@ def rank(
     for candidate in found:
         kinds[bool(candidate.entries), bool(candidate.dues), candidate.is_exact].append(candidate)
 
-    words = sender_words(line, tenant)
+    words = sender_words(line.text, tenant)
     named = [name for name in customers if name and name <= words]
     likeliest_first = partial(_sort_key, line)
     best = []
     for alike in kinds.values():
-        shortlist = _shortlist(line, alike, words, named)
+        shortlist = _shortlist(line, alike, words, named, hints)
         rated = [_rate(line, each, tenant, arrived) for each in shortlist]
         best += sorted(rated, key=likeliest_first)[:_MAX_OF_A_KIND]
 
@@ -97,9 +99,9 @@ def is_identified(line: BankLine, candidate: Candidate) -> bool:
     return candidate.is_exact and not is_round(line.whole_amount, line.currency)
 
 
-def sender_words(line: BankLine, tenant: Tenant) -> set[str]:
+def sender_words(text: str, tenant: Tenant) -> set[str]:
     """Return the words of a line's text without the account's holder, whom some banks print."""
-    text = line.text.casefold()
+    text = text.casefold()
     for account in tenant.payment_settings.bank_accounts:
         text = text.replace(account.holder.casefold(), " ")
     return set(name_words(text))
@@ -116,7 +118,11 @@ def names_other(
 
 
 def _shortlist(
-    line: BankLine, found: Sequence[Candidate], words: set[str], named: Sequence[frozenset[str]]
+    line: BankLine,
+    found: Sequence[Candidate],
+    words: set[str],
+    named: Sequence[frozenset[str]],
+    hints: PayerHints | None,
 ) -> list[Candidate]:
     """Return the candidates worth rating. A busy shop has thousands of one price."""
 
@@ -127,13 +133,23 @@ def _shortlist(
         needs_name = candidate.is_from_customer and not candidate.has_code
         return needs_name and names_other(words, candidate.payer_words, named)
 
+    def hint_count(candidate: Candidate) -> int:
+        return hints.count(candidate, words) if hints else 0
+
     def remoteness(candidate: Candidate) -> tuple[bool, timedelta]:
         return not is_named(candidate), abs(candidate.at - line.paid_at)
 
-    possible = (each for each in sorted(found, key=remoteness) if _is_possible(line, each))
+    is_possible = partial(_is_possible, line)
+    remaining = iter(sorted(found, key=remoteness))
+    chosen = list(islice(filter(is_possible, remaining), _MAX_RATED))
+    # Hinted ones are rated in addition, so that they take no rival's place.
+    hinted = filter(hint_count, remaining)
+    chosen += islice(filter(is_possible, hinted), _MAX_RATED)
     return [
-        replace(each, is_named=is_named(each), names_other=is_doubted(each))
-        for each in islice(possible, _MAX_RATED)
+        replace(
+            each, is_named=is_named(each), names_other=is_doubted(each), hint_count=hint_count(each)
+        )
+        for each in chosen
     ]
 
 
@@ -187,6 +203,7 @@ def _sort_key(line: BankLine, candidate: Candidate) -> tuple[object, ...]:
         not candidate.is_named,
         len(candidate.orders),
         -candidate.confidence,
+        -candidate.hint_count,  # after all that can make a candidate certain
         not candidate.is_exact,
         candidate.unrecorded > 0,
         not any(order.proof_at for order in candidate.orders),

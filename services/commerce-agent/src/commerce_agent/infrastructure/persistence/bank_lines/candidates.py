@@ -343,6 +343,23 @@ class SqlBankMatchStore(TenantStore):
         rows = await self._connection.execute(query)
         return [from_row(PaidByLine, row) for row in rows.mappings()]
 
+    async def linked_texts(self, *, limit: int) -> list[tuple[UUID, str]]:
+        line = bank_lines.c
+        link = bank_line_links.c
+        query = select(orders.c.customer_id, line.text).where(
+            line.tenant_id == self._tenant_id,
+            line.is_explained,
+            line.origin.is_(None),
+            line.text != "",
+            link.line_id == line.id,
+            payments.c.tenant_id == self._tenant_id,
+            payments.c.id == link.entry_id,
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.id == payments.c.order_id,
+        )
+        rows = await self._connection.execute(query.order_by(line.paid_at.desc()).limit(limit))
+        return [(row.customer_id, row.text) for row in rows]
+
     async def orders_paid_with(
         self, amounts: Collection[int], *, start: datetime
     ) -> set[tuple[int, OrderId]]:
