@@ -27,6 +27,7 @@ from commerce_agent.application.services.payments.applications import (
 )
 from commerce_agent.application.services.payments.escalations import (
     escalate_unapplied,
+    is_kept,
     resolve_overdue,
     resolve_unapplied,
 )
@@ -310,12 +311,18 @@ async def _apply(
 
 async def _use_surplus(uow: UnitOfWork, order: Order, *, actor: str, at: datetime) -> None:
     """Pay a dearer order with the unapplied money of its own receipts."""
-    held = [
-        (each, each.balance.unapplied)
-        for each in await uow.payments.receipts_of(order.id)
-        if each.balance.currency == order.currency
-        and not (each.refund_due or each.status is PaymentStatus.DISPUTED)
-    ]
+    held = []
+    due = order.outstanding.amount
+    for receipt in await uow.payments.receipts_of(order.id):
+        is_blocked = receipt.refund_due or receipt.status is PaymentStatus.DISPUTED
+        if is_blocked or receipt.balance.currency != order.currency:
+            continue
+        amount = receipt.balance.unapplied
+        if await is_kept(uow, receipt):
+            amount = min(amount, due)  # or else its rest would get a ticket
+        held.append((receipt, amount))
+        due = max(due - amount, 0)
+
     await uow.flush()  # the database follows the statuses one at a time
     await carry_receipts(uow, held, order, actor=actor, at=at)
     for receipt in (each for each, amount in held if amount):

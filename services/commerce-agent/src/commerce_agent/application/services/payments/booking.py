@@ -16,6 +16,7 @@ from commerce_agent.application.services.payments.cod.left_over import require_h
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     escalate_unapplied,
+    keep_unapplied,
     resolve_missing_account,
 )
 from commerce_agent.application.services.payments.payment_service import NothingToPay
@@ -75,6 +76,8 @@ class ReceiptOptions(TypedDict, total=False):
     """Book money above what is due as unapplied, with a ticket."""
     as_unapplied: bool
     """Book all of it as unapplied, with a ticket, whatever the placed order's status."""
+    keep_unapplied: bool
+    """Keep unapplied money for the customer's next purchase, so that no refund is due."""
     honour_voucher: bool
     """Pay an expired order although its voucher has been used up since."""
     expected_receipts: int | None
@@ -127,7 +130,9 @@ async def book_receipts(
 
     if not shares:
         await _accept_proof(uow, orders[0], details)
-    if unapplied:
+    if options.get("keep_unapplied"):
+        await keep_unapplied(uow, orders[0], payments[0])
+    elif unapplied:
         await _report_unapplied(uow, orders[0], payments[0])
     if line is not None and "bank_line" not in options:
         await bank_links.link_receipts(uow, line, payments)

@@ -20,6 +20,8 @@ from commerce_agent.application.services.payments.cod.advances import advance_to
 from commerce_agent.application.services.payments.cod.kept_shipping import restore_kept_shipping
 from commerce_agent.application.services.payments.escalations import (
     escalate_unapplied,
+    is_kept,
+    keep_unapplied,
     resolve_unapplied,
 )
 from commerce_agent.application.services.payments.receipts import (
@@ -283,6 +285,7 @@ async def _enter_again(
     borne = wrong.withdraw_fees(actor=actor)
     applied = {key: part + differences.get(key, 0) for key, part in wrong.applied.items()}
     unapplied = wrong.balance.unapplied
+    report_unapplied = keep_unapplied if await is_kept(uow, wrong) else escalate_unapplied
     fees = wrong.kept_fees
     reason = optional_line(reason, field="reason", longest=limits.REASON)
     await _void(uow, wrong, reason=reason, actor=actor, at=at)
@@ -299,7 +302,7 @@ async def _enter_again(
     payment.take_records_of(wrong)
     await _count_differences(uow, differences)
     await follow_correction(uow, wrong, payment, is_same_amount=not differences)
-    await escalate_unapplied(uow, order, payment)
+    await report_unapplied(uow, order, payment)
     if differences and order.customer_id != WALK_IN:  # no event says that her spending changed
         await uow.flush()
         await uow.customers.count_orders([order.customer_id])

@@ -22,6 +22,8 @@ from shared.kernel.ids import ConversationId
 from shared.kernel.money import Money
 
 OPENED_BY: Final = "payments"
+KEPT: Final = f"kept {PaymentIssue.UNAPPLIED}"
+"""The end of the source key of the ticket that `keep_unapplied` writes."""
 
 _URGENT: Final = frozenset(
     {
@@ -86,6 +88,30 @@ async def escalate_unapplied(uow: UnitOfWork, order: Order, payment: Payment) ->
         money = Money(payment.balance.unapplied, payment.balance.currency)
         ticket = await escalate_to_staff(uow, order, payment, PaymentIssue.UNAPPLIED, refund=money)
         await _reopen(uow, ticket)
+
+
+async def keep_unapplied(uow: UnitOfWork, order: Order, payment: Payment) -> None:
+    """Record that staff keep a payment's unapplied money for the customer's next purchase.
+
+    All unapplied money has a ticket. This one is resolved at once, because nobody has to act.
+    """
+    if not payment.balance.unapplied:
+        return
+    money = Money(payment.balance.unapplied, payment.balance.currency)
+    key = _source_key(payment, KEPT)
+    await escalate_to_staff(
+        uow, order, payment, PaymentIssue.UNAPPLIED, source_key=key, refund=money
+    )
+    await uow.flush()  # the database follows the statuses one at a time
+    await _resolve(uow, key, await uow.now())
+
+
+async def is_kept(uow: UnitOfWork, payment: Payment) -> bool:
+    """Check that staff keep a payment's unapplied money, and that no more has come free since."""
+    kept = await uow.tickets.find_by_source(_source_key(payment, KEPT))
+    if kept is None or kept.status.is_unsolved:
+        return False
+    return await uow.tickets.find_by_source(_source_key(payment, PaymentIssue.UNAPPLIED)) is None
 
 
 async def resolve_ticket(
@@ -312,7 +338,7 @@ def _overdue_key(order: Order) -> str:
     return _order_key(order, f"{int(order.due_at.timestamp())} rest_overdue")
 
 
-def _source_key(payment: Payment, issue: PaymentIssue) -> str:
+def _source_key(payment: Payment, issue: str) -> str:
     return f"payment {payment.id} {issue}"
 
 

@@ -120,6 +120,8 @@ async def book_plan(
         allow_partial=True,
         allow_overpayment=plan.surplus is not None,
         as_unapplied=is_unapplied,
+        # money for a cancelled order has to go back
+        keep_unapplied=not is_unapplied or orders[order_ids[0]].status.is_paid,
         # staff were shown any equal transfer that the bank has confirmed
         expected_receipts=len(await uow.payments.receipts_of(order_ids[0])),
     )

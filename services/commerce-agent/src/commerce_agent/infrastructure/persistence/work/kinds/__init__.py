@@ -18,6 +18,7 @@ from commerce_agent.infrastructure.persistence.work.kinds.chats import (
 from commerce_agent.infrastructure.persistence.work.kinds.money import (
     CASH,
     DEBTS,
+    KEPT_MONEY,
     LATE_PAYOUTS,
     PAYMENT_QUESTIONS,
     PROOFS,
@@ -49,6 +50,7 @@ __all__ = [
     "DEBTS",
     "FAILED_BOOKINGS",
     "HAND_OVERS",
+    "KEPT_MONEY",
     "KINDS",
     "LATER_ORDERS",
     "LATE_PAYOUTS",
@@ -73,6 +75,6 @@ KINDS: Final = (
     *(PROOFS, TRANSFERS, PAYMENT_QUESTIONS, REQUESTS),
     *(FAILED_BOOKINGS, TO_PREPARE, PARCELS, PICK_UPS),
     *(RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS, TICKETS),
-    *(PROPOSALS, HAND_OVERS, TODAYS_SALES, LATER_ORDERS, CASH, UNPAID_SALES),
+    *(PROPOSALS, HAND_OVERS, TODAYS_SALES, LATER_ORDERS, CASH, UNPAID_SALES, KEPT_MONEY),
 )
 """In the order of Home."""

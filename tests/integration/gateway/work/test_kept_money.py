@@ -1,0 +1,62 @@
+"""An overpayment that the owner books from a card waits for the next purchase, not for a refund."""
+
+import pytest
+import pytest_asyncio
+
+from tests.support.commerce.own_number.cards import sale as sale
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.work import lines_of
+
+KEPT = "Money kept for customers"
+TO_RETURN = "Money to return"
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def held(sale):
+    """A receipt with Rp17.000 left over."""
+    await sale.tap(await sale.payment(await sale.tab(83_000), 100_000))
+    [payment] = await sale.stored("payments", "id")
+    return payment
+
+
+async def money_on_home(sale):
+    return lines_of(await sale.page("/console/home")).keys() & {KEPT, TO_RETURN}
+
+
+@pytest.mark.parametrize("is_corrected", [False, True])
+async def test_kept_money_is_visible_and_has_no_deadline(sale, held, is_corrected):
+    if is_corrected:
+        await sale.work.must("POST", f"/payments/{held}/correct", {"method": "qris"})
+
+    assert await money_on_home(sale) == {KEPT}
+    assert set(await sale.stored("tickets", "status")) == {"resolved"}
+    assert "Rp17.000" in await sale.page("/console/payments?tab=open")
+
+
+async def test_kept_money_that_paid_a_cancelled_order_is_to_be_returned(sale, held):
+    order = await sale.order()
+    assert await sale.tap(order, held=held) == "done"
+    assert await money_on_home(sale) == set()
+
+    await sale.work.must("POST", f"/orders/{order}/cancel", {})
+
+    assert await money_on_home(sale) == {TO_RETURN}
+
+
+async def test_the_rest_stays_kept_when_its_order_gets_dearer(sale):
+    order = await sale.order()
+    await sale.tap(order)
+    await sale.tap(await sale.payment(order, 350_000))
+
+    line = {"line_id": sale.work._items["GAMIS-M"]["variant_id"], "quantity": 3}
+    await sale.work.must("POST", f"/orders/{order}/corrections", {"items": [line]})
+
+    assert await sale.stored("payments", "unapplied") == [50_000]
+    assert await money_on_home(sale) == {KEPT}
+
+
+async def test_a_program_s_overpayment_is_to_be_returned(sale):
+    await sale.work.overpayment()
+
+    assert await money_on_home(sale) == {TO_RETURN}
+    assert await sale.stored("tickets", "status") == ["open"]
