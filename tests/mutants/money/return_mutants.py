@@ -20,7 +20,7 @@ RETURNS = (
         name="tab-sends-messages",
         breaks="a regular gets messages about a sale on a tab",
         file=f"{AGENT}/application/services/orders/staff_orders.py",
-        old="is_silent=not SaleKind.TAB.rules.notifies,",
+        old="is_silent=True,",
         new="is_silent=False,",
         tests=(f"{COUNTER}::test_a_return_lowers_a_tab_first",),
         says="await stall.news()) == (before, [])",

@@ -1,11 +1,13 @@
 """Goods that had left before a stock count are not deducted again. The shelf starts with 50."""
 
 from datetime import timedelta
+from uuid import UUID
 
 import pytest
 import pytest_asyncio
 
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.clock import utc_now
 from tests.support.gateway.console import agree, text_of
 from tests.support.gateway.corrections import rupiah
@@ -147,18 +149,55 @@ async def test_goods_that_leave_after_the_count_are_deducted(shelf, owner):
     assert await available_and_lost(shelf) == (38, 3)
 
 
-@pytest.mark.parametrize("step", ["packs", "unticks"])
-async def test_goods_that_she_still_has_are_deducted_after_all(shelf, owner, step):
+async def test_goods_that_she_unticks_are_deducted_after_all(shelf, owner):
     await count(shelf, owner, 47)
     sale = await shelf.pay(await shelf.recorded(shelf.dress(3)))
 
-    if step == "packs":
-        await shelf.must("POST", f"/orders/{sale['id']}/prepare", {})
-    else:
-        await shelf.tap_list(owner, {"listed": [sale["id"]]})
-        await shelf.tap_list(owner, {"ticked_again": [sale["id"]]})
+    await shelf.tap_list(owner, {"listed": [sale["id"]]})
+    await shelf.tap_list(owner, {"ticked_again": [sale["id"]]})
 
     assert await available_and_lost(shelf) == (44, 3)
+
+
+@pytest.mark.parametrize(
+    ("steps", "expected"),
+    [
+        ("record pay count ship deliver", (47, 0)),
+        ("record pay count prepare", (47, 0)),
+        ("record pay prepare count ship", (47, 0)),
+        ("record count collect-later ship", (47, 0)),
+        ("record count hand-over", (47, 0)),
+        ("count record pay prepare ship deliver", (47, 0)),
+        ("count record pay count ship", (47, 0)),
+        ("count record pay prepare correct:2 ship", (47, 1)),
+        ("count record pay count prepare correct:2", (47, 1)),
+        ("count record pay correct:5 correct:6", (44, 0)),
+        ("count record replace:3 pay correct:2", (47, 1)),
+        ("count record replace:5 replace:6", (44, 0)),
+        ("record count cancel", (47, 3)),
+        ("record count prepare cancel", (47, 3)),
+        ("record pay count:50 prepare ship", (47, 0)),
+        ("record pay count:49 ship", (46, 1)),
+    ],
+)
+async def test_a_sale_that_she_finishes_by_hand_leaves_once(shelf, owner, steps, expected):
+    for step in steps.split():
+        match step.partition(":"):
+            case "count", _, units:
+                await count(shelf, owner, int(units or 47))
+            case "record", _, _:
+                sale = await shelf.recorded(shelf.dress(3), payment_method=PaymentMethod.CASH)
+            case "pay", _, _:
+                await shelf.pay(sale)
+            case "correct", _, units:
+                await shelf.correct(await shelf.order(sale), shelf.line("GAMIS-M", int(units)))
+            case "replace", _, units:
+                dress = shelf.dress(int(units))
+                sale = await shelf.recorded(dress, replaces=UUID(sale["id"]), agreed_at=utc_now())
+            case _:
+                await shelf.must("POST", f"/orders/{sale['id']}/{step}", {})
+
+    assert await available_and_lost(shelf) == expected
 
 
 async def test_a_cancelled_sale_leaves_the_count_and_its_loss(shelf, owner):

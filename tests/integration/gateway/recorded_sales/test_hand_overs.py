@@ -2,12 +2,18 @@
 
 import asyncio
 from datetime import timedelta
+from uuid import UUID
 
 import pytest
 from playwright.async_api import expect
 from sqlalchemy import select
 
-from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.application.services.orders.staff_orders import (
+    NewOrder,
+    OrderItem,
+    StaffOrderService,
+)
+from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import of_kind
@@ -254,12 +260,33 @@ async def test_sql_finds_each_order_under_its_own_kind(stall):
         SaleKind.RECORDED: recorded,
         SaleKind.OPENING_BALANCE: debt,
     }
+    assert set(expected) == set(SaleKind)
 
     async with stall.uow(stall.shop.id) as uow:
         for kind, order in expected.items():
             query = select(orders.c.id).where(of_kind({kind}.__contains__))
             (found,) = await uow.tx.connection.scalars(query)
             assert (str(found), (await uow.orders.get(found)).kind) == (order["id"], kind)
+
+
+@pytest.mark.parametrize("is_tab", [False, True])
+async def test_a_sale_at_the_counter_keeps_its_kind_when_loaded(stall, is_tab):
+    dress = stall.dress()
+    new = NewOrder(
+        customer_id=UUID(str(stall.customer)),
+        items=[OrderItem(product_id=dress.product_id, variant_id=dress.variant_id, quantity=1)],
+        delivery=PICK_UP,
+        at_counter=True,
+        payment_method=PaymentMethod.CASH,
+    )
+    service = StaffOrderService(stall.uow)
+    placed = await service.place(stall.shop.id, new.on_tab() if is_tab else new, actor="Ani")
+
+    async with stall.uow(stall.shop.id) as uow:
+        loaded = await uow.orders.get(placed.id)
+
+    assert loaded.kind is placed.kind
+    assert loaded.expires_at is None
 
 
 @pytest.mark.browser

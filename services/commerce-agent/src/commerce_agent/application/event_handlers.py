@@ -22,7 +22,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
 from commerce_agent.application.services.customers.customer_service import recount_orders
 from commerce_agent.application.services.follow_ups import planning
 from commerce_agent.application.services.orders.correction_requests import end_request
-from commerce_agent.application.services.orders.hand_overs import withdraw_counted_when_packed
+from commerce_agent.application.services.orders.hand_overs import give_counted_when_packed
 from commerce_agent.application.services.payments.cod.collections import follow_collections
 from commerce_agent.application.services.shipments.booking import review_bookings
 from commerce_agent.application.services.tickets.called_off import resolve_called_off
@@ -111,7 +111,7 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
         OrderCancelled | OrderExpired | OrderRefunded | OrderReversed: end_request,
     }),
     "stock": ForEach({
-        OrderPrepared: withdraw_counted_when_packed,
+        OrderPrepared: give_counted_when_packed,
     }),
     "follow-ups": ForEach({
         OrderLineSet: planning.plan_basket_reminder,

@@ -30,9 +30,9 @@ async def propose_hand_over(
         order.propose_hand_over(message_id, at=at)
 
 
-async def withdraw_counted_when_packed(uow: UnitOfWork, event: OrderPrepared) -> None:
-    """Goods that are being packed are in the shop, so no earlier count has missed them."""
-    await uow.stock.withdraw_counted(await uow.orders.get(event.order_id))
+async def give_counted_when_packed(uow: UnitOfWork, event: OrderPrepared) -> None:
+    """Keep a count that missed a sale's goods, which had left or were put aside."""
+    await uow.stock.give_counted(await uow.orders.get(event.order_id))
 
 
 @dataclass(slots=True)

@@ -4,6 +4,7 @@ import random
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from enum import Enum, auto
 
 from commerce_agent.application.services.order_terms import products_in
 from commerce_agent.application.services.orders.counter_sales import (
@@ -50,6 +51,17 @@ from shared.kernel.ids import ConversationId, TenantId
 __all__ = ["NewOrder", "OrderItem", "StaffOrderService"]
 
 
+class Checkout(Enum):
+    """The steps that follow an order's confirmation in the same transaction."""
+
+    LATER = auto()
+    """It waits for its payment."""
+    COUNTER = auto()
+    """It is paid and handed over."""
+    TAB = auto()
+    """It is handed over, and paid later."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NewOrder:
     """An order as staff entered it for a customer."""
@@ -86,21 +98,20 @@ class NewOrder:
     """Staff were warned of a `Shortage`, and have the goods. A count that is too low is raised."""
 
     @property
-    def checkout(self) -> SaleKind:
-        """The kind whose way the money and the goods take. A recorded sale can take any."""
+    def checkout(self) -> Checkout:
         if not self.at_counter:
-            return SaleKind.STAFF
-        return SaleKind.TAB if self.on_credit else SaleKind.COUNTER
+            return Checkout.LATER
+        return Checkout.TAB if self.on_credit else Checkout.COUNTER
 
     @property
     def kind(self) -> SaleKind:
         """The kind whose terms price it."""
-        return SaleKind.RECORDED if self.recorded else self.checkout
+        return SaleKind.RECORDED if self.recorded else SaleKind.STAFF
 
     @property
     def leaves_now(self) -> bool:
         """True if the order is delivered as it is placed."""
-        return self.is_handed_over or self.checkout is SaleKind.COUNTER
+        return self.is_handed_over or self.checkout is Checkout.COUNTER
 
     def on_tab(self) -> "NewOrder":
         """Return it as a sale at the counter, which the customer pays later in any way."""
@@ -109,7 +120,7 @@ class NewOrder:
             at_counter=True,
             on_credit=True,
             is_handed_over=True,
-            is_silent=not SaleKind.TAB.rules.notifies,
+            is_silent=True,
             payment_method=None,
         )
 
@@ -226,13 +237,13 @@ class StaffOrderService:
     ) -> None:
         """Take a confirmed order's money or set its time to pay, and hand over what leaves now."""
         match new.checkout:
-            case SaleKind.COUNTER:
+            case Checkout.COUNTER:
                 if order.needs_proof and (basket_id or new.recorded):  # its payment approves them
                     await take_waiting_proofs(uow, order, basket_id=basket_id or order.id, at=at)
                 await pay_at_counter(
                     uow, order, paid_into=new.paid_into, actor=actor, at=at, rng=self.rng
                 )
-            case SaleKind.TAB if not (order.total.amount or order.status.is_paid):
+            case Checkout.TAB if not (order.total.amount or order.status.is_paid):
                 await uow.flush()  # the database follows the statuses one at a time
                 await complete_sale(uow, order, at=at)
             case _:
@@ -289,7 +300,7 @@ async def _start(
     uow: UnitOfWork, new: NewOrder, *, order_id: OrderId | None, at: datetime
 ) -> Order:
     tenant = await uow.tenants.get(uow.tx.tenant_id)
-    if new.checkout is not SaleKind.COUNTER:
+    if new.checkout is not Checkout.COUNTER:
         require_real_customer(new.customer_id)
     needs_delivery = new.delivery != PICK_UP and not new.recorded
     if new.at_counter and (new.replaces or needs_delivery):
@@ -342,22 +353,20 @@ async def _fill(
     deposit = order.adjustments.deposit if new.deposit else None
     if deposit and (deposit.amount or 0) > order.total.amount:
         raise BadDeposit("The deposit cannot be more than the order's total.", field="deposit")
-    if new.payment_method is not None and new.kind.rules.takes_charges:
+    if new.payment_method is not None and order.takes_charges:
         await require_method(uow, order, new.payment_method)
 
 
 async def _show(
     uow: UnitOfWork, order: Order, new: NewOrder, *, at: datetime, warnings: Warnings | None
 ) -> None:
-    """Price the order on the terms of its kind."""
-    match new.kind:
-        case SaleKind.RECORDED:
-            assert new.recorded is not None
-            await show_recorded_sale(uow, order, new.recorded, at=at, warnings=warnings)
-        case SaleKind.COUNTER | SaleKind.TAB:
-            await show_counter_sale(uow, order, at=at)
-        case _:
-            await show_order(uow, order, at=at, proposes_payment=False, warnings=warnings)
+    """Price the order on staff's own terms, the counter's or the shop's."""
+    if new.recorded:
+        await show_recorded_sale(uow, order, new.recorded, at=at, warnings=warnings)
+    elif new.at_counter:
+        await show_counter_sale(uow, order, at=at)
+    else:
+        await show_order(uow, order, at=at, proposes_payment=False, warnings=warnings)
 
 
 async def _add_items(
@@ -385,9 +394,9 @@ async def _payment_method(
     uow: UnitOfWork, new: NewOrder, earlier: PaymentMethod | None
 ) -> PaymentMethod | None:
     """Return the method. A recorded sale that names none has its basket's or its original's."""
-    if new.checkout is SaleKind.TAB:
+    if new.checkout is Checkout.TAB:
         return await tab_method(uow)
-    if new.checkout is SaleKind.COUNTER or new.kind is not SaleKind.RECORDED:
+    if new.checkout is Checkout.COUNTER or new.kind is not SaleKind.RECORDED:
         return new.payment_method
     method = for_delivery(new.payment_method or earlier, new.delivery)
     if new.is_handed_over and method and earlier is not PaymentMethod.COD:

@@ -32,7 +32,6 @@ from commerce_agent.domain.services.payments.deadlines import hold_for, hold_unt
 from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
-from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from shared.kernel.errors import Conflict
 
@@ -120,13 +119,13 @@ async def _require_confirmable(
     if replaced is not None and not in_chat:
         replaced.require_not_asked_to_cancel()
     # A customer who changes a recorded sale in the chat does so on the chat's terms.
-    rules = (SaleKind.CHAT if in_chat else order.kind).rules
-    adds_hold = rules.takes_charges and replaced is None
+    takes_charges = in_chat or order.takes_charges
+    adds_hold = takes_charges and replaced is None
     if adds_hold and await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
         raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
     if order.is_open and order.adjustments.carried > (replaced.paid if replaced else 0):
         raise RecapOutdated  # it names money that the original no longer has
-    if rules.takes_charges:
+    if takes_charges:
         await require_current_payment_terms(uow, order)
 
 
@@ -189,10 +188,11 @@ def _carry_credit(replaced: Order, order: Order, *, in_chat: bool, at: datetime)
 async def ship_order(
     uow: UnitOfWork, order: Order, *, tracking: str = "", at: datetime, has_left: bool = False
 ) -> None:
-    """Mark the order shipped, and deduct its stock unless its payment already has.
+    """Mark the order shipped, and deduct its stock unless its payment or a count already has.
 
     Raises as `Order.ship` does.
     """
+    await uow.stock.give_counted(order)
     held = order.holds_stock
     order.ship(tracking=tracking, at=at, has_left=has_left)
     if held:

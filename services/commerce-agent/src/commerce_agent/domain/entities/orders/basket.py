@@ -354,8 +354,7 @@ class Basket(OrderState):
         self.status = OrderStatus.CONFIRMED
         self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
         deadline = self.reservation_start(at) + hold
-        # At the counter, the database asks for a deadline until the goods have left.
-        self.expires_at = deadline if self.kind.rules.expires or self.at_counter else None
+        self.expires_at = deadline if self.kind.rules.expires else None
         self.confirmed_at = placed_at or at
         self._record(
             OrderConfirmed(

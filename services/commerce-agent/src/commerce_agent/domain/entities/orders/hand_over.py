@@ -26,6 +26,11 @@ class HandOver(Fulfilment):
         return self.kind is SaleKind.RECORDED and is_open and not is_delivered
 
     @property
+    def may_have_left(self) -> bool:
+        """True for a recorded sale that is not marked as sent. Staff often mark it afterwards."""
+        return self.kind is SaleKind.RECORDED and not self.fulfilment_status.is_dispatched
+
+    @property
     def is_hand_over_proposed(self) -> bool:
         return self.hand_over_proposed_at is not None
 

@@ -138,17 +138,17 @@ class OrderState(Aggregate):
 
     @property
     def kind(self) -> SaleKind:
-        """How the order came about. `of_kind` reads the same marks in SQL.
-
-        A sale at the counter is over once it is placed, and is then read as one that staff made.
-        """
+        """The origin of the order. `of_kind` reads the same marks in SQL."""
         if self.is_opening_balance:
             return SaleKind.OPENING_BALANCE
         if self.is_recorded:
             return SaleKind.RECORDED
-        if self.at_counter:
-            return SaleKind.TAB if self.collect_later else SaleKind.COUNTER
         return SaleKind.STAFF if self.asked_in is None else SaleKind.CHAT
+
+    @property
+    def takes_charges(self) -> bool:
+        """True if the shop's payment terms apply. At the counter, staff take any payment."""
+        return self.kind.rules.takes_charges and not self.at_counter
 
     @property
     def waiting_deal(self) -> Deal | None:

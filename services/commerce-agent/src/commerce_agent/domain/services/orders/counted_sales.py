@@ -33,11 +33,12 @@ class Count:
     """The units that it took off and that no sale explains yet; negative if it added some."""
     set_aside: int | None
     """If the sale held its units then, those that the count left to orders. Else ``None``."""
+    covered: int
+    """The most units that it has covered for this sale, such as before a correction."""
 
 
-def departure_of(order: Order, timezone: str, *, had: Order | None = None) -> Departure:
-    """Return when the goods of a sale that is not packed left. ``had`` is the one it changes."""
-    agreed_at = min(order.created_at, had.created_at) if had else order.created_at
+def departure_of(order: Order, timezone: str, *, agreed_at: datetime) -> Departure:
+    """Return when a recorded sale's goods left. ``agreed_at`` is from before any change to it."""
     start, end = _planned_time(order, agreed_at, timezone)
     declined_at = order.hand_over_declined_at
     latest = order.left_by
@@ -57,6 +58,7 @@ def find_counted(
 
     ``counts`` are those since the earliest departure, oldest first. Goods that had surely left by
     the last one are not in it. Otherwise it takes a count that missed as many units as were sold.
+    A sale that has grown since keeps the units that a count covered.
     """
     if not counts:
         return None
@@ -67,7 +69,10 @@ def find_counted(
     had_left = departure.latest is not None and departure.latest <= last.at
     fitting = (count for count in counts if count.missing >= units)
     count = next(fitting, last if had_left else None)
-    return (count, units) if count and units > 0 else None
+    if count is None:
+        count = max(counts, key=lambda count: min(count.covered, count.missing))
+        units = min(units, count.covered, count.missing)
+    return (count, units) if units > 0 else None
 
 
 def _planned_time(order: Order, agreed_at: datetime, timezone: str) -> tuple[datetime, datetime]:

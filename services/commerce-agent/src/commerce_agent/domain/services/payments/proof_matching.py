@@ -57,7 +57,7 @@ class Candidate:
         _, now, rest = dues_of(order)
         total = order.total.amount
         amounts = {now, rest, total, order.deposit, total - order.deposit}
-        if not order.kind.rules.takes_charges:  # staff may have asked for any part in the chat
+        if not order.takes_charges:  # staff may have asked for any part in the chat
             amounts.add(order.paid)
         return self._also_without_fees(amounts)
 

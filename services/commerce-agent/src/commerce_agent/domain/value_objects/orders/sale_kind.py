@@ -18,20 +18,19 @@ class SaleRules:
     takes_limits: bool
     """The shop's limit on the quantity of a line applies."""
     takes_charges: bool
-    """The shop's payment terms apply: its methods, their fees and its limit of unpaid orders."""
+    """The shop's payment methods, fees and limit of unpaid orders apply, except at the counter."""
 
 
 class SaleKind(StrEnum):
-    """How an order came about. `Order.kind` derives it."""
+    """The origin of an order, which `Order.kind` derives from its stored fields.
+
+    Selling at the counter is no kind: it is a `Checkout` of a staff order or a recorded sale.
+    """
 
     CHAT = "chat"
     """The customer said yes to a recap in the chat."""
     STAFF = "staff"
     """Staff or a program placed it, on the shop's terms."""
-    COUNTER = "counter"
-    """It is paid and handed over as it is placed."""
-    TAB = "tab"
-    """It is handed over as it is placed, and paid later."""
     RECORDED = "recorded"
     """Staff agreed it with the customer themselves, on their own terms."""
     OPENING_BALANCE = "opening_balance"
@@ -47,8 +46,6 @@ _RULES: Final = {
     #                                   expires notifies packed sale   limits charges
     SaleKind.CHAT:            SaleRules(True,   True,    True,  True,  True,  True),
     SaleKind.STAFF:           SaleRules(True,   True,    True,  True,  True,  True),
-    SaleKind.COUNTER:         SaleRules(False,  True,    False, True,  True,  False),
-    SaleKind.TAB:             SaleRules(False,  False,   False, True,  True,  False),
     SaleKind.RECORDED:        SaleRules(False,  True,    False, True,  False, False),
     SaleKind.OPENING_BALANCE: SaleRules(False,  False,   False, False, False, False),
 }

@@ -4,7 +4,9 @@ The units come back in a movement that ``explains`` the count, and the order the
 order does. If they turn out not to have left, a second such movement takes them off again.
 """
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Container, Sequence
+from datetime import datetime
 from typing import Any, Final
 from uuid import UUID
 
@@ -13,11 +15,11 @@ from sqlalchemy import Row, exists, func, insert, select, update
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.counted_sales import Count, departure_of, find_counted
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
-from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.movements import movement_row
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import revise_loss
-from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
+from commerce_agent.infrastructure.persistence.orders.tables import orders, stock_movements
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.persistence.tables import tenants
 
@@ -40,19 +42,19 @@ class CountedSales(TenantStore):
     """A part of `SqlStock`, which locks a variant before it changes one here."""
 
     async def find(
-        self, order: Order, variant_id: VariantId, units: int, *, had: Order | None = None
+        self, order: Order, variant_id: VariantId, units: int
     ) -> tuple[Count, int] | None:
         """Apply `find_counted` to the counts for which the order has not been given units yet."""
         zone = select(tenants.c.timezone).where(tenants.c.id == self._tenant_id)
         timezone = (await self._connection.execute(zone)).scalar_one()
-        departure = departure_of(order, timezone, had=had)
+        versions = await self._versions(order)
+        departure = departure_of(order, timezone, agreed_at=min(versions.values()))
 
         rows = await self._adjustments(order, variant_id, _MOVE.created_at > departure.earliest)
-        own = [row for row in rows if row.explains and row.corrected_for == order.id]
-        is_given = sum(row.on_hand for row in own) > 0
-        newer = rows[rows.index(own[-1]) :] if is_given else rows
+        given = _still_given(order, rows)
+        newer = rows[rows.index(given[-1]) :] if given else rows
         counts = [
-            _to_count(row, rows)
+            _to_count(row, rows, versions)
             for row in newer
             # A new product's first stock says nothing of a sale from before it was entered.
             if row.sets_count and not (row.is_first and row.entered_at > departure.earliest)
@@ -80,6 +82,17 @@ class CountedSales(TenantStore):
         if units > 0:
             await self._explain(order, variant_id, own[-1].explains, -units)
         return max(units, 0)
+
+    async def _versions(self, order: Order) -> dict[OrderId, datetime]:
+        """Return when the order was made, and each earlier one that a change replaced."""
+        versions = {order.id: order.created_at}
+        query = select(*orders.c["created_at", "replaces"]).filter_by(tenant_id=self._tenant_id)
+        earlier_id = order.replaces
+        while earlier_id is not None:
+            earlier = (await self._connection.execute(query.filter_by(id=earlier_id))).one()
+            versions[earlier_id] = earlier.created_at
+            earlier_id = earlier.replaces
+        return versions
 
     async def _adjustments(
         self, order: Order, variant_id: VariantId, *where: Any
@@ -116,9 +129,24 @@ class CountedSales(TenantStore):
         await revise_loss(self._connection, self._tenant_id, count_id, movement_id=row["id"])
 
 
-def _to_count(row: Row[Any], rows: Sequence[Row[Any]]) -> Count:
-    explained = sum(other.on_hand for other in rows if other.explains == row.id)
+def _still_given(order: Order, rows: Sequence[Row[Any]]) -> list[Row[Any]]:
+    """Return the order's movements for the counts whose units it still has."""
+    own = [row for row in rows if row.explains and row.corrected_for == order.id]
+    units: Counter[UUID] = Counter()
+    for row in own:
+        units[row.explains] += row.on_hand
+    return [row for row in own if units[row.explains] > 0]
+
+
+def _to_count(row: Row[Any], rows: Sequence[Row[Any]], sale_ids: Container[OrderId]) -> Count:
+    explaining = [other for other in rows if other.explains == row.id]
+    explained = sum(other.on_hand for other in explaining)
+    covered = [other.on_hand for other in explaining if other.corrected_for in sale_ids]
     set_aside = (row.set_aside or 0) - explained if row.was_held else None
     return Count(
-        id=row.id, at=row.created_at, missing=-row.on_hand - explained, set_aside=set_aside
+        id=row.id,
+        at=row.created_at,
+        missing=-row.on_hand - explained,
+        set_aside=set_aside,
+        covered=max(covered, default=0),
     )

@@ -137,8 +137,8 @@ class SqlStock(TenantStore):
         for (sku, variant_id), wanted in await self._to_move(order):
             kept = min(stock_used(_lines(had))[sku], wanted) if had else 0
             # A count may have missed the units that it had, and not those that a change adds.
-            if not await self._give_counted(order, variant_id, wanted, had) and 0 < kept < wanted:
-                await self._give_counted(order, variant_id, kept, had)
+            if not await self._give_counted(order, variant_id, wanted) and 0 < kept < wanted:
+                await self._give_counted(order, variant_id, kept)
 
             moved = await self._update(_RESERVE, order, variant_id, wanted)
             if moved is None:
@@ -197,7 +197,7 @@ class SqlStock(TenantStore):
 
     async def already_counted(self, order: Order) -> Counter[str]:
         counted: Counter[str] = Counter()
-        if order.is_packed:
+        if not order.may_have_left:
             return counted
         for (sku, variant_id), wanted in await self._to_move(order):
             if found := await self._counted.find(order, variant_id, wanted):
@@ -205,6 +205,8 @@ class SqlStock(TenantStore):
         return counted
 
     async def give_counted(self, order: Order) -> bool:
+        if not order.may_have_left:
+            return False
         given = [
             await self._give_counted(order, variant_id, wanted)
             for (_, variant_id), wanted in await self._to_move(order)
@@ -212,7 +214,7 @@ class SqlStock(TenantStore):
         return any(given)
 
     async def withdraw_counted(self, order: Order) -> None:
-        if order.kind.rules.is_packed:
+        if not order.may_have_left:
             return
         await self.lock(order)
         for (_, variant_id), wanted in await self._to_move(order):
@@ -291,13 +293,11 @@ class SqlStock(TenantStore):
             raise VersionConflict
         return row
 
-    async def _give_counted(
-        self, order: Order, variant_id: VariantId, wanted: int, had: Order | None = None
-    ) -> bool:
-        if order.is_packed:
+    async def _give_counted(self, order: Order, variant_id: VariantId, wanted: int) -> bool:
+        if not order.may_have_left:
             return False
         supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
-        found = await self._counted.find(order, variant_id, wanted, had=had)
+        found = await self._counted.find(order, variant_id, wanted)
         if found is None or supply.was_made_to_order:
             return False
         count, units = found
@@ -307,7 +307,7 @@ class SqlStock(TenantStore):
 
     async def _withdraw_counted(self, order: Order, variant_id: VariantId, wanted: int) -> None:
         """Goods that come back from the customer are real, so only those that never left go."""
-        if not (order.kind.rules.is_packed or order.fulfilment_status.is_dispatched):
+        if order.may_have_left:
             self._added[variant_id] -= await self._counted.withdraw(order, variant_id, wanted)
 
     async def _raise_count(self, order: Order, supply: Row[Any], wanted: int) -> None:
