@@ -13,7 +13,7 @@ from shared.kernel.money import Money
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Debt:
-    """What a customer owes on one order."""
+    """The amount that a customer owes on one order."""
 
     order_id: OrderId
     number: str

@@ -92,6 +92,6 @@ def alert_text(
     elif kind is AlertKind.PAYMENT_PROOF and not amount:
         body = _PROOF_WITHOUT_AMOUNT[language]
     elif kind is AlertKind.ORDER_PAID and not is_packed:
-        body = "{amount}."  # nobody is asked to prepare it
+        body = "{amount}."  # there is nothing to prepare
     values = {"name": name or _UNNAMED[language], "actor": actor, "amount": amount}
     return title.format(**values), body.format(**values)

@@ -61,7 +61,7 @@ class ProposalReview:
 
     @property
     def obstacle(self) -> DomainError | None:
-        """The reason why nobody can accept it now."""
+        """The reason why it cannot be accepted now."""
         if self.books.is_recorded:
             return ProposalRecorded()
         return (

@@ -56,7 +56,7 @@ class HandOver(Fulfilment):
 
     @property
     def hand_over_gives_credit(self) -> bool:
-        """True if the goods are unpaid and in the shop, and nobody has let them leave so."""
+        """True if the goods are unpaid and in the shop, and staff have given no credit."""
         is_unpaid = not self.status.is_paid and self.outstanding.amount > 0
         return is_unpaid and self.is_in_shop and not self.collect_later
 

@@ -49,7 +49,7 @@ class ProposedLine:
 
     @property
     def item(self) -> VariantId | str:
-        """What two lines of the same goods have in common."""
+        """The key that two lines of the same goods share."""
         return self.variant_id or self.name.casefold()
 
 
@@ -109,7 +109,7 @@ class ProposedPayment:
     """The money recorded for the order when the chat was read."""
     basis: PaymentBasis = PaymentBasis.STAFF
     note: str = ""
-    """What the chat says it is for, if that is no known order."""
+    """Its purpose as the chat states it, if that is no known order."""
     is_outside_books: bool = False
     """True if what its order does not take is for something that the books lack."""
     is_called_off: bool = False

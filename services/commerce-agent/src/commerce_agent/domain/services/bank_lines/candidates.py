@@ -105,7 +105,7 @@ class Candidate:
     is_repeat: bool = False
     """True if its order already has a receipt of the line's amount."""
     paid_by: PaidByLine | None = None
-    """The line that paid a repeat's order, if that may have been somebody else's money."""
+    """The line that paid a repeat's order, if that may have been another payer's money."""
     confidence: Confidence = Confidence.WEAK
 
     @classmethod

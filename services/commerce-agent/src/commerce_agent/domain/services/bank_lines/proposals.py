@@ -39,7 +39,7 @@ class OpenProposal:
     at: datetime
     """When the sale was agreed, or the money was mentioned."""
     amounts: frozenset[int]
-    """What the customer may have transferred for it. Empty if only her name can point to it."""
+    """The amounts that the customer may have sent. Empty if only her name can point to it."""
     expects_cash: bool
 
     @classmethod

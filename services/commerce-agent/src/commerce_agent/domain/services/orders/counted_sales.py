@@ -1,4 +1,4 @@
-"""The rule for a recorded sale whose goods had left before somebody counted the stock.
+"""The rule for a recorded sale whose goods had left before the stock was counted.
 
 The count has then taken them off already, and the sale must not do so again.
 """
@@ -20,7 +20,7 @@ class Departure:
 
     earliest: datetime
     latest: datetime | None
-    """``None`` while nobody has said that they left."""
+    """``None`` until they are known to have left."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -34,7 +34,7 @@ async def list_debts(
     customer_id: CustomerId | None = None,
     overdue: bool = False,
 ) -> DebtorsResponse:
-    """List who owes, by customer, beginning with whoever has owed the longest.
+    """List who owes, by customer, beginning with the oldest debt.
 
     Unlike the receivables, it has every unpaid recorded sale, and no parcel whose money a courier
     collects. Each walk-in sale has a row of its own. `overdue` selects the customers with an
