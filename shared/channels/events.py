@@ -4,10 +4,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
-from typing import Any
+from typing import Any, Final
 from uuid import UUID
 
 from shared.channels.addresses import ChatAddress
+
+BROADCAST_LIST: Final = "broadcast_list"
+"""Content key that marks a message sent through a broadcast list. Its value is WhatsApp's id."""
 
 
 class ContentType(StrEnum):

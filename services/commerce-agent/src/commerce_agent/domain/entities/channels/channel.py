@@ -17,6 +17,7 @@ from commerce_agent.domain.events.tenant_events import (
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.text import line, paragraph
+from shared.channels.addresses import phone_of
 from shared.channels.capabilities import Capabilities, capabilities_of
 from shared.channels.capabilities import ChannelKind as ChannelKind
 from shared.channels.errors import SENDS_FAILING
@@ -251,6 +252,10 @@ class Channel(Aggregate):
 
     def dismiss_mode_offer(self) -> None:
         self.mode_offer_dismissed = True
+
+    def is_own(self, addresses: Iterable[str]) -> bool:
+        """Check whether a chat with these addresses is the number's chat with itself."""
+        return self.phone is not None and self.phone in map(phone_of, addresses)
 
     def is_named(self, session: str) -> bool:
         """Check whether an event with this session, number id or account id is for this channel."""
