@@ -1,4 +1,4 @@
-"""Run the frozen programs against ``ai-platform up``, with a fake model, WAHA and courier.
+"""Run the frozen programs against ``ai-platform up``, with fakes for the model and all providers.
 
     python -m tests.compat.run_program <results file> [<part> ...]
 
@@ -7,7 +7,9 @@ records what they see. To record an earlier release, run this in a checkout of t
 
 import asyncio
 import json
+import subprocess
 import sys
+import tempfile
 import time
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import AsyncExitStack
@@ -19,13 +21,18 @@ from uuid import uuid4
 import httpx2
 
 from ai_platform.embedded.data_dir import DataDir
+from commerce_agent.infrastructure.persistence.tables import IS_UNREVIEWED_SQL
 from shared.persistence.connect import connect
 from tests.compat.frozen import program, program_0_6
+from tests.support.bank.fake_moota import FakeMoota
 from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM, FakeBiteship
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, LlmRequest, Say, Step
-from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.fake_waha import FakeWaha, Status
+from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 from tests.support.fakes.receiver import Receiver, verified
-from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, Webhooks
+from tests.support.fakes.verdicts import judged
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, Webhooks, file
+from tests.support.images import product_photo
 from tests.support.servers.database_clock import set_clock
 from tests.support.servers.stack import LONG_LEASES, QUICK
 from tests.support.servers.up import NO_DELAYS, Up, ai_platform
@@ -46,32 +53,47 @@ _IS_IDLE = """
         lease_id IS NOT NULL OR available_at < platform_now() + interval '1 second'))
     """
 """A send stays due for as long as its number is logged out."""
+_IS_PROBED = """
+    SELECT NOT EXISTS (SELECT FROM model_health WHERE tenant_id = $1 AND check_at < platform_now())
+    """
+_IS_REVIEWED = f"""
+    SELECT NOT EXISTS (SELECT FROM conversations c WHERE tenant_id = $1 AND ({IS_UNREVIEWED_SQL}))
+    """
 _READING_TASK = """tenant_id = $1 AND kind = 'conversation.reading' AND key = (
     SELECT CAST(id AS text) FROM conversations WHERE tenant_id = $1 AND address = $2)"""
 _READ_NOW = f"UPDATE queue_messages SET available_at = platform_now() WHERE {_READING_TASK}"
 _IS_READ = f"SELECT NOT EXISTS (SELECT FROM queue_messages WHERE {_READING_TASK})"
 _MAX_PARTS_AT_ONCE = 4
 """More would use up the gateway's database connections."""
+_CLOCK_SHIFTS = (timedelta(minutes=20), timedelta(hours=3), timedelta(days=20))
+"""The times since the start that a part can wait for. All shops share one clock."""
+_OUTAGE = (Status(503),) * 1_000
 
 
 class Schedule:
-    """Lets a few parts run at once, and moves the clock when each has ended or waits for that."""
+    """Lets a few parts start at once, and moves the clock when each has ended or waits for that."""
 
     def __init__(self, up: Up, parts: int) -> None:
         self.slots = asyncio.Semaphore(_MAX_PARTS_AT_ONCE)
-        self.has_moved = asyncio.Event()
+        self._shift = timedelta(0)
         self._url = DataDir(up.data_dir).running().database_migration_url
         self._all_parts = asyncio.Barrier(parts)
 
-    async def wait_three_hours(self) -> None:
-        """Give up a part's slot, and wait until the clock has moved."""
-        self.slots.release()
-        if await self._all_parts.wait() == 0:
-            database = await connect(self._url)
-            await set_clock(database, shift=timedelta(hours=3))
-            await database.close()
-            self.has_moved.set()
-        await self.has_moved.wait()
+    async def wait_for(self, shift: timedelta) -> None:
+        """Give up a part's slot, and wait until the clock has moved that far."""
+        assert shift in _CLOCK_SHIFTS
+        if not self._shift:
+            self.slots.release()
+        while self._shift < shift:
+            if await self._all_parts.wait() == 0:
+                await self._move_clock()
+            await self._all_parts.wait()
+
+    async def _move_clock(self) -> None:
+        self._shift = min(shift for shift in _CLOCK_SHIFTS if shift > self._shift)
+        database = await connect(self._url)
+        await set_clock(database, shift=self._shift)
+        await database.close()
 
 
 class Shop:
@@ -79,7 +101,12 @@ class Shop:
 
     until = staticmethod(until)
 
-    def __init__(self, up: Up, slug: str, schedule: Schedule) -> None:
+    def __init__(
+        self, up: Up, slug: str, schedule: Schedule, moota: FakeMoota, xendit: FakeXenditPayments
+    ) -> None:
+        """The installation has one Moota and one Xendit, so only one part may use each."""
+        self._moota = moota
+        self._xendit = xendit
         self._up = up
         self._schedule = schedule
         self._slug = slug
@@ -111,7 +138,26 @@ class Shop:
         data_dir = str(self._up.data_dir)
         done = ai_platform("keys", "create", "--name", self._slug, *options, "--data-dir", data_dir)
         assert done.returncode == 0, done.stderr
-        self._http.headers["Authorization"] = f"Bearer {done.stdout.strip()}"
+        self._key = done.stdout.strip()
+        self._http.headers["Authorization"] = f"Bearer {self._key}"
+
+    async def command(self, *arguments: str, name: str, content: str) -> tuple[int | None, str]:
+        """Run a command on a file. Return its exit code, or None after 20 seconds, and its text."""
+        env = {"AI_PLATFORM_URL": self._up.base_url, "AI_PLATFORM_API_KEY": self._key}
+
+        def run() -> subprocess.CompletedProcess[str]:
+            with tempfile.TemporaryDirectory() as folder:
+                path = Path(folder, name)
+                path.write_text(content)
+                names = {"folder": folder, "shop": self._slug, "data": self._up.data_dir}
+                filled = [argument.format_map(names) for argument in arguments]
+                return ai_platform(*filled, str(path), env=env, timeout=20)
+
+        try:
+            done = await asyncio.to_thread(run)
+        except TimeoutError:
+            return None, ""
+        return done.returncode, done.stdout + done.stderr
 
     async def send(self, method, path, body=None, *, key=None, content=None) -> httpx2.Response:
         url = path if path.startswith("/v1") else f"/v1/crm/tenants/{self._slug}{path}"
@@ -132,16 +178,51 @@ class Shop:
     async def rows(self, path):
         return (await self.get(path))["data"]
 
-    async def use_own_model(self) -> None:
+    async def use_own_model(self, **fields: Any) -> None:
         """Replace the offline model with the fake one, as the configuration ``own``."""
         model = {"name": "own", "provider": "openai_compatible", "model": "fake-model"}
         server = {"base_url": self._llm.openai_url, "api_key": "test-model-key"}
-        await self.post("/v1/llm-configs", model | server)
+        await self.post("/v1/llm-configs", model | server | fields)
         await self.call("PATCH", "", {"llm_config_name": "own"})
 
     async def connect_couriers(self) -> None:
         account = {"api_key": KEY, "couriers": ["jne"], "origin_postal_code": "40111"}
         await self.call("PUT", "/courier-account", account | PICK_UP_FROM)
+
+    async def connect_moota(self) -> None:
+        await self.call("PUT", "/bank-feed", {"token": self._moota.key})
+        await self.settle()
+
+    async def moota_reports(self, *lines: tuple[int, str]) -> None:
+        """Let the feed fetch new lines, each with an amount and Moota's ``type``."""
+        for amount, kind in lines:
+            self._moota.transfer(amount)
+            self._moota.read_bank()[0]["type"] = kind
+        await self.post("/bank-feed/poll")
+        await until(lambda: self.rows("/bank-lines"))
+        await self.settle()
+
+    async def moota_fails(self) -> None:
+        """Let every call fail from now on, and wait until a poll has met that."""
+        self._moota.fault("/bank", *_OUTAGE)
+        before = len(self._moota.calls)
+        await self.post("/bank-feed/poll")
+        await until(lambda: len(self._moota.calls) > before)
+        await self.settle()
+
+    async def connect_xendit(self, *, longest_session: timedelta) -> None:
+        self._xendit.longest_session = longest_session
+        account = {"provider": "xendit", "name": "Xendit", "is_production": False}
+        options = {"simulated_only": False, "uses_invoices": False}
+        secrets = {"secret_key": self._xendit.key, "webhook_secret": self._xendit.token}
+        await self.post("/v1/crm/payment-accounts", account | secrets | options)
+
+    def xendit_pages(self) -> dict[str, int]:
+        return {"sessions": len(self._xendit.sessions), "invoices": len(self._xendit.invoices)}
+
+    def xendit_fails(self) -> None:
+        for path in ("/sessions", "/invoices"):
+            self._xendit.fault(path, *_OUTAGE)
 
     def model_says(self, text: str, *, after_seconds: float = 0) -> None:
         self._llm.rule = lambda _: Say(text, delay=after_seconds)
@@ -149,6 +230,9 @@ class Shop:
     def model_calls(self, *calls: tuple[str, Any]) -> None:
         """Let the model make these calls, one in each of its next completions."""
         self._llm.script(*map(CallTools, calls))
+
+    def model_keeps_calling(self, tool: str, arguments: Any) -> None:
+        self._llm.rule = lambda _: CallTools((tool, arguments))
 
     def model_stays_silent(self) -> None:
         """Let the model choose silence where it can, and the checking model agree."""
@@ -162,12 +246,35 @@ class Shop:
 
         self._llm.rule = rule
 
+    async def model_holds_answer(self, job: Mapping[str, Any]) -> asyncio.Event:
+        """Submit a job after the breaker's pause. The model answers once the event is set."""
+        answer = asyncio.Event()
+        self._llm.rule = lambda _: Say("Topi katun.", after=answer)
+        before = len(self._llm.requests)
+        await asyncio.sleep(float(QUICK["CIRCUIT_BREAKER_TIMEOUT_SECONDS"]))
+        await self.post("/v1/jobs", job)
+        await until(lambda: len(self._llm.requests) > before)
+        return answer
+
+    def model_drafts_a_doubt(self, text: str) -> None:
+        """Let the model write this once, and the checking model find it right."""
+        self._llm.script(text)
+        self._llm.verdicts(judged("right"))
+
+    def tests_of_checking_model(self) -> int:
+        return len(self._llm.doubt_tests)
+
     def model_fails(self, status: int, *, retry_after: int | None = None) -> None:
         headers = {"Retry-After": str(retry_after)} if retry_after else {}
         self._llm.rule = lambda _: Fault(status, headers)
 
     async def model_is_asked(self) -> None:
         await until(lambda: self._llm.requests)
+
+    async def model_is_probed(self) -> None:
+        """Wait until no check of the model is due."""
+        await until(lambda: self._database.fetchval(_IS_PROBED, self.id))
+        await self.settle()
 
     def offered_tools(self) -> list[dict[str, Any]]:
         return self._llm.requests[0].body["tools"]
@@ -197,15 +304,30 @@ class Shop:
         if awaits_reply:
             await until(lambda: len(self.texts_to(phone)) > before)
         else:
-            await self._settle()
+            await self.settle()
         await until(lambda: self._database.fetchval(_IS_SENT, self.id))
+
+    async def customer_sends_proof(self, amount: int, *, phone: str, loads: bool = True) -> None:
+        """Receive a photo in which the model reads this amount, unless its download fails."""
+        name = f"{amount}.jpg"
+        path = f"/api/files/{self._slug}/{name}"
+        if loads:
+            self._waha.files[path] = (product_photo(amount), "image/jpeg")
+            self._llm.script(json.dumps({"receipt": True, "amount": amount}))
+        else:
+            self._waha.fault(path, *_OUTAGE)
+        media = file(name=name, session=self._slug)
+        await self._receive(self._hooks.message(None, chat=f"{phone}@c.us", media=media))
+        await until(lambda: self._waha.paths(name))
+        if loads:
+            await self.settle()
 
     async def customer_reacts(self, emoji: str, *, phone: str) -> None:
         """Receive a reaction to the shop's last message, and wait for what follows."""
         await self._receive(
             self._hooks.reaction(self.last_sent(phone), emoji, chat=f"{phone}@c.us")
         )
-        await self._settle()
+        await self.settle()
 
     async def chat_is_read(self, texts: Sequence[str], *, phone: str, **reading: Any) -> None:
         """Receive messages, and let the model propose at once. The owner's start with ">".
@@ -220,34 +342,41 @@ class Shop:
             await self._receive(
                 self._hooks.message(text.lstrip("> "), chat=chat, from_me=is_own, at=at)
             )
-            await self._settle()
+            await self.settle()
         self._llm.rule = lambda _: CallTools(("propose", reading))
         await self._database.execute(_READ_NOW, self.id, chat)
         await until(lambda: self._database.fetchval(_IS_READ, self.id, chat))
+
+    async def chats_are_reviewed(self) -> None:
+        """Wait until each chat has been checked for a lost sale."""
+        await until(lambda: self._database.fetchval(_IS_REVIEWED, self.id))
 
     async def link_phone(self) -> None:
         """Link a phone without old chats, for which a reading would otherwise wait."""
         self._waha.history_status = 400
         await self._receive(self._hooks.session_status("WORKING"))
-        await self._settle()
+        await self.settle()
 
     async def log_number_out(self) -> None:
         self._waha.sessions[self._slug].status = "SCAN_QR_CODE"
         await self._receive(self._hooks.session_status("SCAN_QR_CODE"))
-        await self._settle()
+        await self.settle()
 
-    async def three_hours_pass(self) -> None:
-        """Wait until the work of that time is done. A part can do this once."""
-        await self._settle()
-        await self._schedule.wait_three_hours()
-        await self._settle()
+    async def log_number_in(self) -> None:
+        self._waha.sessions[self._slug].status = "WORKING"
+        await self.link_phone()
+
+    async def time_passes(self, **since_start: int) -> None:
+        """Wait for one of `_CLOCK_SHIFTS`, and until the work that is queued for then is done."""
+        await self._schedule.wait_for(timedelta(**since_start))
+        await self.settle()
 
     async def _receive(self, webhook: Webhook) -> None:
         path = httpx2.URL(self._channel["webhook_url"]).path
         response = await self._http.post(path, content=webhook.body, headers=webhook.headers)
         assert response.is_success, response.text
 
-    async def _settle(self) -> None:
+    async def settle(self) -> None:
         await until(lambda: self._database.fetchval(_IS_IDLE, self.id))
 
     async def events(self, *prefixes: str) -> list[dict[str, Any]]:
@@ -268,26 +397,29 @@ class Shop:
         return event
 
 
-async def _run_part(up: Up, part: str, schedule: Schedule) -> dict[str, Any]:
+async def _run_part(up: Up, part: str, schedule: Schedule, *providers: Any) -> dict[str, Any]:
     await schedule.slots.acquire()
     async with AsyncExitStack() as stack:
-        shop = Shop(up, f"toko-{part}".replace("_", "-"), schedule)
+        shop = Shop(up, f"toko-{part}".replace("_", "-"), schedule, *providers)
         await shop.open(stack)
         seen = {f"{part}: {name}": value async for name, value in PARTS[part](shop)}
-        if not schedule.has_moved.is_set():
-            await schedule.wait_three_hours()
+        await schedule.wait_for(_CLOCK_SHIFTS[-1])
     return seen
 
 
 async def run_program(parts: Collection[str], settings: Mapping[str, str]) -> dict[str, Any]:
     """Return what the parts see on a new installation, by ``part: name``."""
-    async with FakeBiteship() as couriers:
+    async with FakeBiteship() as couriers, FakeMoota() as moota, FakeXenditPayments() as xendit:
         env = {**_ENVIRONMENT, "BITESHIP_SERVER_URL": couriers.url, **settings}
+        env |= {"MOOTA_SERVER_URL": moota.url, "XENDIT_SERVER_URL": xendit.url}
         with server_folder() as folder, Up(folder / "data", "--no-demo", env=env) as up:
             await asyncio.to_thread(up.ready)
             schedule = Schedule(up, len(parts))
             async with asyncio.TaskGroup() as group:
-                runs = [group.create_task(_run_part(up, part, schedule)) for part in parts]
+                runs = [
+                    group.create_task(_run_part(up, part, schedule, moota, xendit))
+                    for part in parts
+                ]
     return {case: value for run in runs for case, value in run.result().items()}
 
 

@@ -5,7 +5,9 @@ feature, so ``results`` also holds what 0.5.0 gave for it. `OWN_NUMBER` needs 0.
 """
 
 import asyncio
+import json
 from datetime import UTC, datetime, timedelta
+from zoneinfo import ZoneInfo
 
 from tests.compat.frozen.program import ACCOUNT, ORDER, an_order, pick, start_selling, variants
 
@@ -54,9 +56,9 @@ async def state(shop, order):
     return amounts(await shop.get(f"/orders/{order['id']}"), *ORDER)
 
 
-async def add_line(shop, name, amount, text="TRSF E-BANKING"):
+async def add_line(shop, name, amount, text="TRSF E-BANKING", **from_now):
     line = {"id": name, "account_number": ACCOUNT["number"], "amount": amount, "text": text}
-    line["booked_at"] = datetime.now(UTC).isoformat()
+    line["booked_at"] = (datetime.now(UTC) + timedelta(**from_now)).isoformat()
     [added] = (await shop.post("/bank-lines", {"lines": [line]}))["lines"]
     return added
 
@@ -82,12 +84,28 @@ async def placed_in(shop, phone):
     return [order for order in orders if order["number"]]
 
 
-async def last_steps(shop, phone):
-    """Return the tool calls behind a chat's last reply."""
+async def order_in_chat(shop, phone, basket=BASKET):
+    await shop.customer_writes(basket, phone=phone)
+    await shop.customer_writes("ya", phone=phone)
+    [order] = await placed_in(shop, phone)
+    return order
+
+
+async def offer(shop, *methods, **settings):
+    body = {"methods": methods, "bank_accounts": [ACCOUNT]}
+    await shop.call("PUT", "/payment-methods", body | settings)
+
+
+async def last_trace(shop, phone):
     path = f"/conversations/{(await chat_of(shop, phone))['id']}/messages"
     replies = [each for each in await shop.rows(path) if each["by"] == "ai"]
     last = max(replies, key=lambda reply: reply["at"])
-    why = await shop.get(f"{path}/{last['id']}/why")
+    return await shop.get(f"{path}/{last['id']}/why")
+
+
+async def last_steps(shop, phone):
+    """Return the tool calls behind a chat's last reply."""
+    why = await last_trace(shop, phone)
     return [step for step in why["steps"] if step["kind"] == "tool"]
 
 
@@ -266,6 +284,12 @@ async def chats(shop):
     await shop.customer_writes("kopi susu 2, kirim ke Jl. Kenari No. 5, Cipaganti", phone=phone)
     yield "state after a village of the home city", (await chat_of(shop, phone))["state"]
 
+    zone = {"name": "Bangka", "area": {"cities": ["Kabupaten Bangka"]}, "fee": 30_000}
+    await shop.call("PUT", "/delivery-rules", {"home_city": "Kota Bandung", "zones": [zone]})
+    phone = "6281100000007"
+    await shop.customer_writes("kopi susu 2, kirim ke Jl. Kemang Raya No. 5, Bangka", phone=phone)
+    yield "state after a name of two places", (await chat_of(shop, phone))["state"]
+
 
 async def tools(shop):
     """A scripted model answers."""
@@ -300,6 +324,14 @@ async def tools(shop):
     await basket_after("6281100000003", "meja untuk 4", ("custom_book_table", {"guests": "4"}))
     yield "a custom tool's number as text", [call["arguments"] for call in shop.tool_calls()]
 
+    phone = "6281100000006"
+    two = ("add_to_order", {"items": [{"product": "p1", "quantity": 2}]})
+    await basket_after(phone, "kopi susu 2", search, two)
+    await basket_after(phone, "diambil", ("quote_total", {"delivery": "pick_up"}))
+    three = ("update_order_item", {"product": "p1", "quantity": 3})
+    basket = await basket_after(phone, "jadi 3", three)
+    yield "a change by an old name", [basket, (await chat_of(shop, phone))["state"]]
+
     phone = "6281100000004"
     await shop.customer_writes("halo kak", phone=phone)
     shop.model_stays_silent()
@@ -329,8 +361,9 @@ async def logged_out(shop):
     await pay(shop, paid, 46_000)
     path = f"/conversations/{(await chat_of(shop, phones[1]))['id']}/messages"
     await shop.post(path, {"text": "Terima kasih, Kak"})
+    await shop.settle()
 
-    await shop.three_hours_pass()
+    await shop.time_passes(hours=3)
 
     yield "agreed, but not ordered", pick(await chat_of(shop, "6281100000003"), "needs_person")
     yield "an order without a chat", (await state(shop, without_chat))[0]
@@ -340,6 +373,241 @@ async def logged_out(shop):
         return sorted(each["by"] for each in await shop.rows(path) if each["state"] == "failed")
 
     yield "senders of failed messages", await shop.until(failed)
+
+
+async def commands(shop):
+    await start_selling(shop, "bank_transfer")
+    command = ("catalog", "import", "--tenant", "{shop}", "--data-dir", "{data}")
+    menu = "sku,name,price,stock\nT1,Teh,5000,5\n"
+    code, text = await shop.command(*command, name="menu.csv", content=menu)
+    yield "an import ends with the readiness", [code, "can order" in text.splitlines()[-1]]
+
+    await shop.use_own_model()
+    await shop.call("PUT", "/v1/llm-budget", {"tokens_per_day": 0})
+    command = ("jobs", "batch", "--config", "own", "--out", "{folder}/results.jsonl")
+    code, text = await shop.command(*command, name="jobs.jsonl", content='{"prompt": "Halo"}\n')
+    yield "a batch reports a spent budget at once", [code, "llm_budget_spent" in text]
+
+
+async def model_faults(shop):
+    await shop.use_own_model()
+    job = {"prompt": "Tulis deskripsi produk.", "config_name": "own"}
+    shop.model_fails(401)
+    await shop.send("POST", "/v1/jobs?wait=30", job)
+    answer = await shop.model_holds_answer(job)
+    path = f"/v1/jobs/{(await shop.post('/v1/jobs', job))['job_id']}"
+
+    async def after_its_first_run():
+        found = await shop.get(path)
+        return (found["next_retry_at"] or found["status"] == "FAILED") and found
+
+    found = await shop.until(after_its_first_run)
+    yield "a job fails while a rejected key is tried again", found["status"] == "FAILED"
+    await shop.send("POST", f"{path}/cancel")
+    answer.set()
+
+    phone = "6281100000001"
+    shop.model_fails(503)
+    await shop.customer_writes("kak ada kaos?", phone=phone, awaits_reply=False)
+    await shop.time_passes(minutes=20)
+    await shop.model_is_probed()
+    await shop.time_passes(hours=3)
+    yield "a chat after hours without the provider", pick(await chat_of(shop, phone), "owner")
+
+
+async def bank_feed(shop):
+    await start_selling(shop, "bank_transfer")
+    await shop.connect_moota()
+    await shop.moota_reports((75_000, "credit"), (80_000, "CR"))
+    read = [line["amount"]["amount"] for line in await shop.rows("/bank-lines")]
+    yield "an unreadable line", [sorted(read), (await shop.get("/bank-feed"))["problem"]]
+    await shop.moota_fails()
+    await shop.time_passes(minutes=20)
+    await shop.moota_fails()
+    yield "twenty minutes without Moota", (await shop.get("/bank-feed"))["problem"]
+
+
+async def coded_transfers(shop):
+    """Each order has a unique code, which is random."""
+    await shop.use_own_model(sees_images=True)
+    shop.model_says("Baik, Kak.")
+    await start_selling(shop, "bank_transfer")
+    await restock(shop)
+    await offer(shop, "bank_transfer", unique_amount=True)
+    order = await place(shop, 7)
+    [total] = amounts(order, "total")
+    await pay(shop, order, total)
+    yield "a line from before its order", outcome(await add_line(shop, "early", total, hours=-5))
+
+    for balance in (1_005_000, 1_010_000):
+        row = f"'PEND,SETORAN,'0000,5000.00,CR,{balance}.00"
+        file = f"Tanggal,Keterangan,Cabang,Jumlah,,Saldo\n{row}\n".encode()
+        await shop.post(f"/bank-lines/import?account_number={ACCOUNT['number']}", content=file)
+    lines = await shop.rows("/bank-lines")
+    yield "equal pending lines", sum(line["text"] == "SETORAN" for line in lines)
+
+    async def order_for(phone, quantity):
+        await shop.customer_writes("halo kak", phone=phone)
+        return await place(shop, quantity, customer_id=(await chat_of(shop, phone))["customer_id"])
+
+    phones = ("6281100000001", "6281100000002")
+    rounded = await order_for(phones[0], 2)
+    await order_for(phones[0], 5)
+    late = await place(shop, 9)
+    await shop.call("PUT", "/deposit-settings", {"rule": {"percent": 50}})
+    booked = await order_for(phones[1], 4)
+
+    async def proofs_of(order):
+        proofs = await shop.rows(f"/orders/{order['id']}/payment-proofs")
+        unmatched = await shop.rows("/unmatched-proofs")
+        return {
+            "on the order": [amounts(proof, "read_amount", "status") for proof in proofs],
+            "unmatched": sum(proof["customer_id"] == order["customer_id"] for proof in unmatched),
+        }
+
+    await shop.customer_sends_proof(47_000, phone=phones[0])
+    yield "a rounded-up proof", await proofs_of(rounded)
+    line = await add_line(shop, "deposit", 41_000)
+    choice = {"orders": [{"order_id": booked["id"]}], "allow_partial": True}
+    await shop.post(f"/bank-lines/{line['id']}/apply", choice)
+    await shop.customer_sends_proof(41_000, phone=phones[1])
+    yield "a proof of a deposit that was booked from its line", await proofs_of(booked)
+
+    await shop.time_passes(days=20)
+    line = await add_line(shop, "late", *amounts(late, "total"), days=20)
+    suggested = len(outcome(line)["orders"])
+    yield "suggestions for an order of twenty days ago", [(await state(shop, late))[0], suggested]
+
+
+async def deadlines(shop):
+    await start_selling(shop, "bank_transfer")
+    await restock(shop)
+    await shop.connect_xendit(longest_session=timedelta(minutes=45))
+    await offer(shop, "link", hold_minutes={"link": 120})
+    order = await order_in_chat(shop, "6281100000001")
+    started = await shop.event("payment.started", order_id=order["id"])
+    [payment] = await shop.rows("/v1/crm/payments")
+    first, last = (datetime.fromisoformat(e["closes_at"]) for e in (started["data"], payment))
+    yield "Xendit refuses an expiry", shop.xendit_pages() | {"closes earlier": last < first}
+
+    await offer(shop, "link", hold_minutes={"link": 15})
+    shop.xendit_fails()
+    without_link = await order_in_chat(shop, "6281100000002")
+
+    await offer(shop, "bank_transfer", "cash", hold_minutes={"bank_transfer": 15})
+    without_file = await order_in_chat(shop, "6281100000003", f"{BASKET}, transfer")
+
+    await shop.use_own_model()
+    shop.model_says("Baik, Kak.")
+    now = datetime.now(ZoneInfo((await shop.get(""))["timezone"]))
+    within_a_day = "hari ini jam 17.30" if now.hour < 15 else "besok jam 13.30"
+    shop.model_calls(
+        ("search_products", {"query": "kopi susu"}),
+        ("add_to_order", {"items": [{"product": "p1", "quantity": 2}]}),
+        ("quote_total", {"delivery": "pick_up", "payment": "bank_transfer", "time": within_a_day}),
+    )
+    order = await order_in_chat(shop, "6281100000004", f"kopi 2, transfer, ambil {within_a_day}")
+    expiry, agreed = map(
+        datetime.fromisoformat, (order["expires_at"], order["delivery"]["scheduled_for"])
+    )
+    yield "a pick-up expires at its time", expiry == agreed
+
+    await shop.customer_sends_proof(46_000, phone="6281100000003", loads=False)
+
+    await shop.time_passes(minutes=20)
+
+    yield "an order whose link is delayed", (await state(shop, without_link))[0]
+    yield "an order whose customer's file is delayed", (await state(shop, without_file))[0]
+
+
+async def notices(shop):
+    """A payment is recorded and reversed while the number is logged out."""
+    await start_selling(shop, "bank_transfer")
+    await shop.link_phone()
+    order = await order_in_chat(shop, "6281100000001")
+    await shop.log_number_out()
+    await pay(shop, order, 46_000)
+    await shop.settle()
+    reversal = {"reason": "Salah pesanan", "notify": False}
+    await shop.post(f"/orders/{order['id']}/reverse-payment", reversal)
+    await shop.log_number_in()
+    await shop.time_passes(minutes=20)
+    path = f"/conversations/{(await chat_of(shop, '6281100000001'))['id']}/messages"
+
+    async def has_none_waiting():
+        return all(each["state"] not in ("pending", "sending") for each in await shop.rows(path))
+
+    await shop.until(has_none_waiting)
+    cancelled = await shop.events("send.cancelled")
+    yield "one that is no longer true", [event["data"]["error_code"] for event in cancelled]
+
+
+async def turns(shop):
+    """A scripted model answers."""
+    await start_selling(shop, "bank_transfer")
+    phone = "6281100000005"
+    order = await order_in_chat(shop, phone)
+    await pay(shop, order, 46_000)
+    await shop.post(f"/orders/{order['id']}/ship", {"tracking": "JNE 123456789012"})
+    await shop.settle()
+    await shop.use_own_model()
+    shop.model_says("Baik, Kak.")
+    search = ("search_products", {"query": "kopi susu"})
+    change = {"order": order["number"], "items": [{"product": "p1", "quantity": 3}]}
+    shop.model_calls(search, ("request_order_change", change))
+    await shop.customer_writes("kopinya jadi 3 ya", phone=phone, awaits_reply=False)
+    result = json.loads((await last_steps(shop, phone))[1]["result"])
+    yield "a change of a shipped order", result["error"]["code"]
+
+    phone = "6281100000001"
+    await shop.post("/knowledge", {"title": "Parkir", "text": "Parkir motor ada di depan toko."})
+    await shop.settle()
+    shop.model_says("Parkir motor ada di depan toko.")
+    await shop.customer_writes("parkir motor di mana?", phone=phone)
+    yield "sources without a search", len((await last_trace(shop, phone))["sources"])
+    shop.model_says("Baik, Kak.")
+    shop.model_drafts_a_doubt("Pesanan diproses dalam 1 hari sejak pembayaran berhasil.")
+    await shop.customer_writes("kapan diproses?", phone=phone)
+    yield "tests of an untested checking model", shop.tests_of_checking_model()
+
+    for phone, calls in (
+        ("6281100000002", [("get_order_status", {"about": "how_to_pay"})]),
+        ("6281100000003", []),
+    ):
+        shop.model_calls(search, *calls)
+        await shop.customer_writes("kopi susu berapa? bayarnya gimana?", phone=phone)
+
+    phone = "6281100000004"
+    shop.model_keeps_calling("search_knowledge", {"query": "parkir"})
+    await shop.customer_writes("parkir mobil di mana?", phone=phone)
+    yield "a turn at its limit of calls", pick(await chat_of(shop, phone), "owner", "needs_person")
+
+    shop.model_says('{"reason": "price", "item": ""}')
+    await shop.time_passes(hours=3)
+    report = f"/reports/lost-sales?{around_today()}"
+    await shop.chats_are_reviewed()
+    lost = [amounts(row, "reason", "chats") for row in await shop.rows(report)]
+    yield "lost sales of two chats, one with a look-up of how to pay", lost
+
+
+async def night(shop):
+    """The AI takes a chat back after two hours, in the quiet hours."""
+    now = datetime.now(ZoneInfo((await shop.get(""))["timezone"]))
+    begins, ends = (f"{now + timedelta(hours=hours):%H:%M}" for hours in (1, 6))
+    await shop.call("PUT", "/selling", {"quiet_hours": {"begins": begins, "ends": ends}})
+    await shop.call("PUT", "/service", {"ai_returns_after": 120})
+    phone = "6281100000001"
+    await shop.customer_writes("halo", phone=phone)
+    await shop.post(f"/conversations/{(await chat_of(shop, phone))['id']}/take-over")
+    await shop.customer_writes("masih ada?", phone=phone, awaits_reply=False)
+    await shop.time_passes(hours=3)
+
+    async def has_returned():
+        return (await chat_of(shop, phone))["owner"] == "ai"
+
+    await shop.until(has_returned)
+    await shop.settle()
+    yield "an old message", pick(await chat_of(shop, phone), "owner", "unanswered")
 
 
 async def start_assisting(shop):
@@ -526,6 +794,21 @@ async def recorded_sales(shop):
         yield f"events of {name}", sorted(event["type"] for event in own)
 
 
-UNCHANGED_SHOP = (requests, bank_lines, payments, chats, tools, logged_out)
+UNCHANGED_SHOP = (
+    requests,
+    bank_lines,
+    payments,
+    chats,
+    tools,
+    logged_out,
+    commands,
+    model_faults,
+    bank_feed,
+    coded_transfers,
+    deadlines,
+    notices,
+    turns,
+    night,
+)
 OWN_NUMBER = (proposals, proposed_payments, recorded_sales)
 PARTS = {part.__name__: part for part in (*UNCHANGED_SHOP, *OWN_NUMBER)}
