@@ -278,7 +278,7 @@ early_events = Table(
     Column("body", JSONB, nullable=False),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "channel_id", "native_id", "kind"),
-    CheckConstraint("kind in ('revoked', 'edited', 'ack', 'reaction')", name="kind"),
+    CheckConstraint("kind in ('revoked', 'edited', 'ack', 'reaction', 'broadcast')", name="kind"),
 )
 """Events about a message that has not arrived yet. They are applied when it arrives."""
 
