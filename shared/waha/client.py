@@ -55,6 +55,8 @@ class SessionState:
     """The connected number in E.164."""
     engine: str | None
     config: Mapping[str, Any] = field(default_factory=dict, repr=False, compare=False)
+    lid: str | None = None
+    """The connected number's hidden address, if WAHA names it."""
 
     @property
     def working(self) -> bool:
@@ -140,6 +142,7 @@ class WahaClient:
             phone=phone_of(me) if me else None,
             engine=name(dig(response, "engine", "engine")),
             config=as_dict(dig(response, "config")),
+            lid=normalise(dig(response, "me", "lid")),
         )
 
     async def version(self) -> ServerVersion:
@@ -184,6 +187,11 @@ class WahaClient:
     async def logout(self) -> None:
         """Unlink the phone. The configuration stays, and a running session starts unpaired."""
         await self._json("POST", f"/api/sessions/{self._session}/logout")
+
+    async def set_presence(self, *, is_online: bool) -> None:
+        """Go online or offline. Online lasts until it is ended, and silences the phone."""
+        body = {"presence": "online" if is_online else "offline"}
+        await self._json("POST", f"/api/{self._session}/presence", json=body)
 
     async def pairing_code(self, phone: str) -> str:
         """Request the code that links ``phone`` (E.164) without a QR scan."""
@@ -237,7 +245,7 @@ class WahaClient:
         query = {"sortBy": "conversationTimestamp", "sortOrder": "desc"}
         return {
             address: name(each.get("name"))
-            for each in await self._list_all(f"/api/{self._session}/chats", query)
+            for each in await self._list_all(f"/api/{self._session}/chats", query, is_merged=True)
             if (address := _address(each)) and is_chat(address)
         }
 
@@ -264,7 +272,8 @@ class WahaClient:
     ) -> list[dict[str, Any]]:
         """List a chat's messages since the given time, oldest first, without their files.
 
-        Parse them with `shared.waha.parsing.parse_message`.
+        Parse them with `shared.waha.parsing.parse_message`. GOWS leaves out carts, shared
+        products, list taps and live locations.
         """
         query: dict[str, Any] = {
             "limit": _PAGE_SIZE,
@@ -331,14 +340,20 @@ class WahaClient:
                 return None
             raise
 
-    async def _list_all(self, path: str, query: Mapping[str, Any]) -> list[dict[str, Any]]:
+    async def _list_all(
+        self, path: str, query: Mapping[str, Any], *, is_merged: bool = False
+    ) -> list[dict[str, Any]]:
+        """Read up to the first short page, because an offset past the end can fail.
+
+        With ``is_merged``, only an empty page ends the list: merging can shorten any page.
+        """
         entries: list[dict[str, Any]] = []
         for page in range(_MAX_PAGES):
             paging = {"limit": _DIRECTORY_PAGE_SIZE, "offset": page * _DIRECTORY_PAGE_SIZE}
             response = await self._list(path, {**query, **paging})
-            if not response:  # merging a person's two chats can shorten any page
-                break
             entries += response
+            if len(response) < (1 if is_merged else _DIRECTORY_PAGE_SIZE):
+                break
         return entries
 
     async def _list(self, path: str, query: Mapping[str, Any]) -> list[dict[str, Any]]:

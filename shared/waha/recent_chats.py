@@ -1,12 +1,21 @@
 """The people whom a linked phone has chatted with, without their messages."""
 
+import asyncio
 import re
-from contextlib import suppress
+from collections.abc import Awaitable
 from dataclasses import dataclass
+from typing import Final, TypeVar
 
-from shared.channels.addresses import phone_of
+import structlog
+
+from shared.channels.addresses import of_phone, phone_of
+from shared.kernel.errors import DomainError
 from shared.waha.client import WahaClient
-from shared.waha.errors import WahaRefused
+
+log = structlog.get_logger()
+
+_Value = TypeVar("_Value")
+_DIRECTORY_TIMEOUT_SECONDS: Final = 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,19 +36,32 @@ class RecentChat:
 
 
 async def read_recent_chats(waha: WahaClient) -> list[RecentChat]:
-    """List each person once, latest first. Raises `WahaRefused` if WAHA keeps no chats."""
+    """List each other person once, latest first. Raises `WahaRefused` if WAHA keeps no chats."""
+    session = await waha.status()
     titles = await waha.chat_titles()
-    contacts = await waha.contact_names()
-    phones: dict[str, str] = {}
-    with suppress(WahaRefused):  # this engine cannot resolve hidden addresses
-        phones = await waha.phones_by_lid()
+    # GOWS' titles are the contacts' names already.
+    contacts = {} if session.engine == "GOWS" else await _or_empty(waha.contact_names())
+    phones = await _or_empty(waha.phones_by_lid())
     lids = {phone: lid for lid, phone in phones.items()}
+    own = {of_phone(session.phone or ""), session.lid}
 
     chats: dict[str, RecentChat] = {}
     for address, title in titles.items():
         main = phones.get(address, address)
         addresses = (main, lids[main]) if main in lids else (main,)
+        if own.intersection(addresses):
+            continue
         known = [contacts[each] for each in addresses if each in contacts]
         names = [*(each.saved for each in known), title, *(each.own for each in known)]
         chats.setdefault(main, RecentChat(addresses, next(filter(None, names), None)))
     return list(chats.values())
+
+
+async def _or_empty(directory: Awaitable[dict[str, _Value]]) -> dict[str, _Value]:
+    """Read names or addresses that only add to the list, so a failure must not hide the chats."""
+    try:
+        async with asyncio.timeout(_DIRECTORY_TIMEOUT_SECONDS):
+            return await directory
+    except (DomainError, TimeoutError) as error:
+        log.warning("waha_directory_not_read", cause=type(error).__name__)
+        return {}

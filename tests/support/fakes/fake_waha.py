@@ -15,12 +15,14 @@ import time
 from collections import defaultdict, deque
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from itertools import chain
 from types import TracebackType
 from typing import Any, Self
 from urllib.parse import parse_qs, unquote, urlsplit
 
 import httpx2
 
+from tests.support.fakes import gows_store
 from tests.support.fakes.waha_webhooks import (
     SECRET,
     SHOP,
@@ -44,7 +46,6 @@ PASSKEY_CHALLENGE = {
     "allowCredentials": [{"id": "a2V5", "type": "public-key"}],
     "userVerification": "required",
 }
-_History = defaultdict[str, list[Json]]
 _PNG = b"\x89PNG\r\n\x1a\n" + b"\x00" * 16
 
 
@@ -149,6 +150,7 @@ class FakeSession:
 
     status: str = "WORKING"
     me: str = SHOP
+    me_lid: str | None = None
     config: Json | None = None
     """As the last POST or PUT left it."""
     linked: bool = True
@@ -159,7 +161,8 @@ class FakeSession:
     after_restart: str = "WORKING"
     """``STARTING`` for a session that a restart does not help."""
     presence: str = "offline"
-    """Each call that reaches WhatsApp sets it to ``online``. The 25 seconds do not pass here."""
+    """Each call that reaches WhatsApp sets it to ``online``, and WAHA's 25 seconds do not pass
+    here. WAHA never ends an ``online`` that was asked for."""
     history: defaultdict[str, list[Json]] = field(default_factory=lambda: defaultdict(list))
     """Its own messages by chat. It also sees those of `FakeWaha.remember`."""
     contacts: dict[str, Json] = field(default_factory=dict)
@@ -418,8 +421,7 @@ class FakeWaha:
             case "POST", [session, "presence"]:
                 return self._set_presence(call, session)
             case "POST", [session, "chats", _, "unread"]:
-                self.sessions[session].presence = "online"
-                return _json(201, {})
+                return self._needs_phone(call, session) or _json(201, {})
             case "GET", ["server", "version"]:
                 return _json(200, {"version": self.version, "engine": self.engine, "tier": "CORE"})
             case _, ["sessions", *rest]:
@@ -433,6 +435,9 @@ class FakeWaha:
         return self._read_store(call, steps)
 
     def _read_store(self, call: WahaCall, steps: list[str]) -> _Answer:
+        is_read = bool({"lids", "chats", "contacts"}.intersection(steps[:2]))
+        if is_read and (refused := self._not_working(call.query.get("session", steps[0]))):
+            return refused
         match call.method, steps:
             case "GET", [_, "lids", lid]:
                 lid = lid if "@" in lid else f"{lid}@lid"
@@ -445,12 +450,16 @@ class FakeWaha:
             case "GET", ["contacts", "all"]:
                 return self._contacts(call)
             case "GET", [session, "chats", *rest]:
-                return self._chats(call, self._history_of(session), rest)
+                return self._chats(call, self.sessions[session], rest)
         return _json(404, {"message": f"Cannot {call.method} {call.path}", "statusCode": 404})
 
     def _set_presence(self, call: WahaCall, session: str) -> _Answer:
         if call.json.get("presence") not in ("online", "offline") or call.chat:
             return _json(400, _error(call, 400))
+        if refused := self._not_working(session):
+            return refused
+        if not self.sessions[session].connected:
+            return _json(500, _error(call, 500, "2 UNKNOWN: websocket not connected"))
         self.sessions[session].presence = call.json["presence"]
         return _Answer(201, b"")
 
@@ -464,11 +473,16 @@ class FakeWaha:
                 return f"Session '{name}' is already started."
         return None
 
-    def _needs_phone(self, call: WahaCall) -> _Answer | None:
-        session = str(call.json.get("session", "default"))
+    def _needs_phone(self, call: WahaCall, session: str = "default") -> _Answer | None:
+        session = str(call.json.get("session", session))
+        refused = self._not_working(session)
+        if refused is None:
+            self.sessions[session].presence = "online"
+        return refused
+
+    def _not_working(self, session: str) -> _Answer | None:
         status = None if session in self.unknown_sessions else self.sessions[session].status
         if status == "WORKING":
-            self.sessions[session].presence = "online"
             return None
         body = {
             "error": "Session status is not as expected. Try again later or restart the session",
@@ -507,8 +521,9 @@ class FakeWaha:
         return _json(201, self._send_answer(sent))
 
     def _hooks(self, session: str, secret: str = SECRET) -> Webhooks:
+        own = self.sessions[session]
         return Webhooks(
-            engine=self.engine, session=session, secret=secret, me=self.sessions[session].me
+            engine=self.engine, session=session, secret=secret, me=own.me, me_lid=own.me_lid
         )
 
     def _own(self, sent: Sent, secret: str = SECRET) -> Webhook:
@@ -576,15 +591,17 @@ class FakeWaha:
 
     def _session_info(self, name: str) -> Json:
         session = self.sessions[name]
-        me = {"id": session.me, "pushName": "Shop"} if session.status == "WORKING" else None
+        me = {"id": session.me, "lid": session.me_lid, "pushName": "Shop"}
         engine: Json = {"engine": self.engine}
         if self.engine == "GOWS":
             engine["gows"] = {"found": True, "connected": session.connected}
+            me["jid"] = session.me.replace("@c.us", ":12@s.whatsapp.net")
         return {
             "name": name,
             "status": session.status,
             "config": session.config or {},
-            "me": me,
+            "me": me if session.status == "WORKING" else None,
+            "presence": session.presence,
             "engine": {} if session.status == "STOPPED" else engine,
         }
 
@@ -623,10 +640,9 @@ class FakeWaha:
                 return _Answer(201, b"")
         return _json(422, {"error": "not now", "session": name, "status": session.status})
 
-    def _history_of(self, name: str) -> _History:
-        session = self.sessions[name]
+    def _history_of(self, session: FakeSession) -> gows_store.History:
         session.receive_history()
-        history: _History = defaultdict(list)
+        history: gows_store.History = defaultdict(list)
         if self.history_pending:
             return history
         for chat, payloads in (*self.history.items(), *session.history.items()):
@@ -638,15 +654,25 @@ class FakeWaha:
             return _json(self.history_status, {"message": "Enable the store", "statusCode": 400})
         contacts = self.sessions[call.query["session"]].contacts
         rows = [{"id": key, "name": "", "pushname": ""} | contacts[key] for key in sorted(contacts)]
+        if self.engine == "GOWS" and int(call.query.get("offset", 0)) > len(rows):
+            return _json(500, _error(call, 500, "13 INTERNAL: slice bounds out of range"))
         return _json(200, _page(rows, call))
 
-    def _chats(self, call: WahaCall, history: _History, rest: list[str]) -> _Answer:
+    def _chats(self, call: WahaCall, session: FakeSession, rest: list[str]) -> _Answer:
         if self.history_status != 200:
             return _json(self.history_status, {"message": "Enable the store", "statusCode": 400})
+        if not rest and call.query.get("sortBy") not in (
+            None,
+            "conversationTimestamp",
+            "id",
+            "name",
+        ):
+            return _json(400, _error(call, 400))
+        if self.engine == "GOWS":
+            return self._gows_chats(call, session, rest)
+        history = self._history_of(session)
         match rest:
             case []:
-                if call.query.get("sortBy", "id") not in ("conversationTimestamp", "id", "name"):
-                    return _json(400, _error(call, 400))
                 return _json(200, self._chat_list(call, history))
             case [chat, "messages"]:
                 return _json(200, self._messages(history[chat], call))
@@ -655,12 +681,33 @@ class FakeWaha:
                 for payload in history[chat]:
                     if payload["id"].endswith(f"_{native}"):
                         return _json(200, payload)
-                if self.engine == "GOWS":
-                    cause = f"2 UNKNOWN: error getting message by id {native}: not found"
-                    return _json(500, _error(call, 500, cause))
         return _json(404, {"message": "Message not found", "statusCode": 404})
 
-    def _chat_list(self, call: WahaCall, history: _History) -> list[Json]:
+    def _gows_chats(self, call: WahaCall, session: FakeSession, rest: list[str]) -> _Answer:
+        config = session.config or {}
+        stored = gows_store.stored(self._history_of(session), config)
+        listed = gows_store.listed(stored, self.lids)
+        shape = gows_store.without_files if call.query.get("downloadMedia") == "false" else dict
+        match rest:
+            case []:
+                chats = self._chat_list(call, listed)
+                for chat in chats:
+                    chat["name"] = gows_store.chat_name(chat["id"], session.contacts)
+                return _json(200, [] if gows_store.is_switched_off(config, "chats") else chats)
+            case [chat, "messages"]:
+                everything = list(chain(*listed.values()))
+                payloads = everything if chat == "all" else listed[self.lids.get(chat, chat)]
+                return _json(200, [shape(payload) for payload in self._messages(payloads, call)])
+            case [_, "messages", full_id]:  # the id alone decides, whatever the chat
+                native = full_id.split("_")[:3][-1]
+                for payload in chain(*stored.values()):
+                    if native in payload["id"].split("_"):
+                        return _json(200, shape(payload))
+                cause = f"2 UNKNOWN: error getting message by id {native}: not found"
+                return _json(500, _error(call, 500, cause))
+        return _json(404, _error(call, 404))
+
+    def _chat_list(self, call: WahaCall, history: gows_store.History) -> list[Json]:
         latest = {
             chat: max(float(message["timestamp"]) for message in messages)
             for chat, messages in history.items()
