@@ -7,6 +7,8 @@ QUOTED_MEDIA: Final = "quoted_media"
 
 It holds any of WAHA's file ``path``, an ad's ``url`` and a base64 ``thumbnail``.
 """
+OWN_POST: Final = "own_post"
+"""The key of a quoted Status or group post that says whether the shop posted it."""
 
 
 def ad_content(referral: dict[str, str], **media: str | None) -> dict[str, Any]:

@@ -2,10 +2,12 @@
 
 from typing import Any, Final
 
+from shared.channels.addresses import AddressKind, normalise
+from shared.channels.addresses import kind as address_kind
 from shared.channels.events import ContentType
 from shared.channels.json_fields import MAX_TEXT_LENGTH, dig, name, text
-from shared.channels.quotes import ad_content, quoted_media
-from shared.waha.identity import native_of
+from shared.channels.quotes import OWN_POST, ad_content, quoted_media
+from shared.waha.identity import ChatTarget, OwnAddresses, alternate, native_of
 from shared.waha.raw_message import RawMessage
 
 STATUS_CHAT: Final = "status@broadcast"
@@ -50,10 +52,7 @@ def read_quote(payload: dict[str, Any], raw: RawMessage, *, path: str | None) ->
     product = name(dig(data, "productMessage", "product", "title"))
     body = text(dig(reply_to, "body"), 4_096) or product
     quoted: dict[str, Any] = {"id": native_id, "text": body}
-    chat = dig(raw.fields, "contextInfo", "remoteJid|remoteJID") or raw.fields.get(
-        "quotedRemoteJid"
-    )
-    if (dig(chat, "_serialized") or chat) == STATUS_CHAT:
+    if _quoted_chat(raw) == STATUS_CHAT:
         quoted["status"] = True
     kind = _VISUAL.get(original.kind or "")
     if kind is None and str(dig(reply_to, "media", "mimetype")).startswith("image/j"):
@@ -67,6 +66,32 @@ def read_quote(payload: dict[str, Any], raw: RawMessage, *, path: str | None) ->
     media = quoted_media(path=path if kind is ContentType.IMAGE else None, thumbnail=thumbnail)
     has_image = kind is ContentType.IMAGE or thumbnail  # WAHA can look a photo up by its id
     return {"quoted": quoted | {"type": kind.value}} | (media if has_image else {})
+
+
+def with_post_author(
+    content: dict[str, Any], payload: dict[str, Any], target: ChatTarget, me: OwnAddresses
+) -> dict[str, Any]:
+    """Add to the quote of a Status or group post whether the shop posted it."""
+    raw = RawMessage.read(payload)
+    source = _quoted_chat(raw)
+    is_post = source and address_kind(source) in (AddressKind.STATUS, AddressKind.GROUP)
+    if not is_post or "quoted" not in content or target.chat is None:
+        return content
+
+    named = dig(payload, "replyTo", "participant") or dig(raw.fields, "contextInfo", "participant")
+    author = normalise(dig(named, "_serialized") or named)
+    if author and address_kind(author) in map(address_kind, me.addresses):
+        is_own = author in me.addresses
+    else:  # an engine may omit the shop's LID, but a reply to a Status goes to its author
+        contact = {target.chat, alternate(payload, target.chat, own=target.own, me=me)} - {None}
+        is_own = source == STATUS_CHAT and not target.own and author not in contact
+    return content | {"quoted": content["quoted"] | {OWN_POST: is_own}}
+
+
+def _quoted_chat(raw: RawMessage) -> str | None:
+    chat = dig(raw.fields, "contextInfo", "remoteJid|remoteJID")
+    chat = chat or raw.fields.get("quotedRemoteJid")
+    return normalise(dig(chat, "_serialized") or chat)
 
 
 def _thumbnail(value: Any) -> str | None:
