@@ -183,6 +183,19 @@ async def test_a_hint_links_nothing_beside_a_rival(bank, sender, is_line_first):
     assert not await bank.is_explained(line)
 
 
+async def test_a_named_line_is_not_offered_for_a_paid_order_while_she_owes(bank):
+    order = await bank.placed(name="Mba Sari")
+    await line_and_receipt(bank, order, "TRSF 0101", is_line_first=False)
+    await debt_of(bank, order["customer_id"], 3 * PRICE)
+
+    line = await bank.reports(PRICE, "TRSF 0202 NOVITA SARI", booked_at=utc_now().isoformat())
+
+    choices = await bank.page(await bank.first_button(line))
+    assert "Check the other transfer" in choices
+    assert "Towards the debt of Mba Sari" in choices
+    assert "For the order" not in choices
+
+
 async def test_equal_expenses_are_interchangeable(bank):
     fee = {"category": "fees", "method": "bank_transfer", "amount": 2_500}
     for _ in range(12):

@@ -138,7 +138,7 @@ class CardOwner:
                 if undo := await self._undo_if_wrong(button, payment):
                     return undo
                 button = candidate.css_first("button")  # that one was hers too
-            if self._is_true(candidate, button, payment):
+            if button and self._is_true(candidate, button, payment):
                 return button
         return None
 

@@ -39,7 +39,9 @@ SEARCHED_WITHIN: Final = timedelta(days=31)
 PAID_BEFORE_ORDERING: Final = timedelta(days=3)
 _MOVED_BEFORE_SETTLEMENT: Final = timedelta(days=3)
 """Staff may move Friday's QRIS money that evening, and the bank settle it on Monday."""
-_TITLES: Final = frozenset({"pak", "bapak", "ibu", "mas", "mbak", "kak", "bang", "teh", "haji"})
+_TITLES: Final = frozenset(
+    {"pak", "bapak", "ibu", "mas", "mbak", "mba", "kak", "bang", "teh", "tante", "haji"}
+)
 """Forms of address before a person's own name. "Mama Rina" is not Rina."""
 
 
@@ -230,6 +232,12 @@ class Candidate:
     def precedes(self, line: BankLine) -> bool:
         """Check whether its entries are provably older than the line, which may be other money."""
         return any(entry.precedes(line) for entry in self.entries)
+
+    def is_only_warning(self, offered: Sequence["Candidate"]) -> bool:
+        """Check for a paid order whose customer owes on another, which her money should pay."""
+        own = (other for other in offered if other.payer_id == self.payer_id)
+        is_owing = any(order.is_payable for other in own for order in other.orders)
+        return self.paid_by is not None and is_owing and not self.orders[0].is_payable
 
     def claims(self) -> dict[OrderId, Money | None]:
         """Return each deposit's share of `new_money`, and ``None`` for an order paid in full."""
