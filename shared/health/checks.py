@@ -7,6 +7,7 @@ from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Se
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from itertools import filterfalse
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
@@ -21,6 +22,7 @@ from shared.health.backups import read_backup_problems
 from shared.health.bank_feeds import read_feed_problems
 from shared.health.invoice_fees import read_invoice_fees
 from shared.health.models import read_model_problems
+from shared.health.presence import presence_problems
 from shared.health.problems import Problem, ProblemKind, Severity
 from shared.health.restores import read_restore_problems
 from shared.health.service_failures import read_service_problems
@@ -59,6 +61,7 @@ _PING_TIMEOUT: Final = timedelta(seconds=4)
 _NUMBERS: Final = (
     select(*channels.c["tenant_id", "kind", "name", "phone", "state", "problem", "active"])
     .add_columns(*channels.c["base_url", "problem_detail", "unable_to_send_since", "ai_mode"])
+    .add_columns(*channels.c["online_since", "presence_tried_since"])
     .join(tenants, tenants.c.id == channels.c.tenant_id)
     .where(channels.c.active, tenants.c.status == "active")
 )
@@ -133,6 +136,8 @@ async def read_health(
         numbers = await read_numbers(connection)
         for tenant_id, problem in await _route_problems(connection, numbers, settings):
             others[tenant_id].append(problem)
+        for tenant_id, own in numbers.items():
+            others[tenant_id] += presence_problems(filterfalse(is_disconnected, own), now)
         for read in _SHOP_READERS:
             for tenant_id, problem in await read(connection, now):
                 others[tenant_id].append(problem)

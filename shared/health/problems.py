@@ -30,6 +30,8 @@ class ProblemKind(StrEnum):
     MODEL_FAILING = auto()
     MODEL_BYPASSED = auto()
     SERVICE_FAILING = auto()
+    PHONE_SILENCED = auto()
+    PHONE_LINK_EXPIRING = auto()
     MODEL_RETIRING = auto()
     DISK_LOW = auto()
     RESTORE_UNREVIEWED = auto()
@@ -204,6 +206,12 @@ _ENGLISH: Final = {
     ProblemKind.CUSTOMERS_WAITING: Wording(
         "Customers have waited over five minutes", "The AI's replies have not reached them.",
         "Reply in the inbox or from the shop's phone. If this stays, call a technician."),
+    ProblemKind.PHONE_SILENCED: Wording(
+        "The phone of {name} may get no notifications", "You could miss new chats.",
+        "Open WhatsApp to look for new chats, and ask a technician to restart WAHA."),
+    ProblemKind.PHONE_LINK_EXPIRING: Wording(
+        "WhatsApp may soon unlink {name}", "New chats would no longer arrive here.",
+        "Ask a technician to restart or update WAHA, the WhatsApp connector."),
     ProblemKind.DISK_LOW: Wording(
         "The server's disk is nearly full", "When it is full, the shop stops.",
         "Enlarge the disk on your hosting provider's site, or ask a technician to free space."),
@@ -287,6 +295,12 @@ _INDONESIAN: Final = {
     ProblemKind.CUSTOMERS_WAITING: Wording(
         "Pelanggan menunggu lebih dari lima menit", "Balasan AI belum sampai ke mereka.",
         "Balas lewat halaman Chat atau HP toko. Kalau tetap begini, hubungi teknisi."),
+    ProblemKind.PHONE_SILENCED: Wording(
+        "HP {name} mungkin tidak mendapat notifikasi", "Chat baru bisa terlewat.",
+        "Buka WhatsApp untuk melihat chat baru, lalu minta teknisi me-restart WAHA."),
+    ProblemKind.PHONE_LINK_EXPIRING: Wording(
+        "WhatsApp bisa segera memutus tautan {name}", "Kalau putus, chat baru tidak masuk ke sini.",
+        "Minta teknisi me-restart atau memperbarui WAHA, penghubung WhatsApp."),
     ProblemKind.DISK_LOW: Wording(
         "Disk server hampir penuh", "Kalau penuh, toko berhenti.",
         "Perbesar disk lewat situs penyedia hosting Anda, atau minta teknisi melonggarkannya."),

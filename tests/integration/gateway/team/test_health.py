@@ -858,7 +858,8 @@ def test_each_problem_has_its_wording_in_both_languages(kind):
     assert all(
         one and other and one != other for one, other in zip(english, indonesian, strict=True)
     )
-    assert ("No. 1" in english.title) == ("No. 1" in indonesian.title) == kind.is_about_number
+    has_name = kind.is_about_number or kind.startswith("phone_")
+    assert ("No. 1" in english.title) == ("No. 1" in indonesian.title) == has_name
 
 
 async def test_a_restore_is_a_problem_until_it_is_reviewed(platform, shop):

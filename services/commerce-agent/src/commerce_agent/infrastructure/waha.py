@@ -77,6 +77,9 @@ class WahaChannelServer:
             state.config, engine=state.engine, tenant_id=self._tenant_id
         )
 
+    async def set_presence(self, *, is_online: bool) -> None:
+        await self._client.set_presence(is_online=is_online)
+
     async def address_of_lid(self, lid: str) -> str | None:
         try:
             return await self._client.phone_of_lid(lid)

@@ -15,6 +15,7 @@ from tests.support.gateway.console import console_member, field_errors, text_of
 from tests.support.gateway.console import owner as owner
 
 PATH = "/console/settings/numbers"
+TYPED = "/console/settings/private-number"
 SISTER = "6281200000001@c.us"
 SISTER_LID = "4400001@lid"
 BUYER = "6281200000002@c.us"
@@ -150,3 +151,60 @@ async def test_without_a_list_she_can_skip(add, http, owner, waha, status, text)
     assert text in await text_of(http, f"{number.url}/private", owner)
     await http.post(f"{number.url}/private", headers=owner)
     assert await number.stored() == ("assist", False, False)
+
+
+async def private_addresses(db, shop):
+    found = await db.fetch(
+        "SELECT a.address FROM customer_aliases a JOIN customers c ON c.id = a.customer_id"
+        " WHERE c.tenant_id = $1 AND c.ai_mode = 'private'",
+        shop.id,
+    )
+    return {address for [address] in found}
+
+
+@pytest.mark.quick
+async def test_she_types_a_number_while_waha_fails(add, http, owner, waha, gateway_db, shop):
+    number = await add(ai_mode="assist")
+    waha.api_key = "another"
+    assert "private=true" in await text_of(http, "/console/customers", owner)
+
+    for phone in (
+        "0812 0000 0001",
+        "6281200000001",
+        "+62 0812-0000-0001",
+        "\u202a+62 812\u20110000\u20110001\u202c",
+    ):
+        assert (await http.post(TYPED, data={"phone": phone}, headers=owner)).is_success
+
+    assert await private_addresses(gateway_db, shop) == {SISTER}
+    for url in (f"{number.url}/private", "/console/customers?private=true"):
+        page = await text_of(http, url, owner)
+        assert (TYPED in page, "+6281200000001" in page, "Skip: " in page) == (True, True, False)
+    assert await number.stored() == ("assist", False, True)
+
+
+async def test_a_typed_number_covers_a_chat_under_its_lid(add, http, owner, waha, gateway_db, shop):
+    number = await add(ai_mode="assist")
+    await rows.a_conversation(gateway_db, shop.id, number.id, address=SISTER_LID)
+    waha.lids[SISTER_LID] = SISTER
+    await http.post(TYPED, data={"phone": "081200000001", "erase": "true"}, headers=owner)
+    assert await private_addresses(gateway_db, shop) == {SISTER, SISTER_LID}
+
+
+async def test_a_wrong_number_is_refused_or_questioned(add, http, owner, gateway_db, shop):
+    await add()
+    await gateway_db.execute(
+        "UPDATE channels SET phone = '+628111000111' WHERE tenant_id = $1", shop.id
+    )
+    for phone in ("", "Ibu", "0812", "081200000001, 081200000002", "08111000111"):
+        assert "phone" in field_errors(await http.post(TYPED, data={"phone": phone}, headers=owner))
+    _, agent = await console_member(gateway_db, shop, "agent")
+    assert (
+        await http.post(TYPED, data={"phone": "081200000001"}, headers=agent)
+    ).status_code == 403
+    short = {"phone": "0812 0000"}
+    question = field_errors(await http.post(TYPED, data=short, headers=owner))
+    assert await private_addresses(gateway_db, shop) == set()
+
+    await http.post(TYPED, data=short | question, headers=owner)
+    assert await private_addresses(gateway_db, shop) == {"628120000@c.us"}

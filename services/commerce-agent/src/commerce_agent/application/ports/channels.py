@@ -46,6 +46,10 @@ class ChannelServer(Protocol):
         """Restart the session, with any events that it lacks. It stays logged in."""
         ...
 
+    async def set_presence(self, *, is_online: bool) -> None:
+        """Go online or offline. The phone gets no notifications while the session is online."""
+        ...
+
     async def address_of_lid(self, lid: str) -> str | None:
         """Resolve a hidden address to a phone address, or ``None`` if WhatsApp withholds it."""
         ...

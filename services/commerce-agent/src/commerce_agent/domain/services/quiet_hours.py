@@ -5,6 +5,7 @@ from typing import Final
 from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.value_objects.customers.contact import QuietHours
 
 AWAKE_FOR: Final = timedelta(hours=1)
 """For this long after their last message, a customer is answered in quiet hours too."""
@@ -12,6 +13,7 @@ _GRACE: Final = timedelta(minutes=5)
 """Lets a message that was queued just before quiet hours wait for its turn."""
 _EVENING: Final = time(20)
 _NOON: Final = time(12)
+_NIGHT: Final = QuietHours(begins=time(3), ends=time(4))
 
 
 def after_quiet_hours(tenant: Tenant, at: datetime) -> datetime:
@@ -31,6 +33,13 @@ def evening_of(tenant: Tenant, at: datetime) -> datetime:
     evening = datetime.combine(local, _EVENING, local.tzinfo)
     quiet = tenant.selling.quiet_hours.next_start(datetime.combine(local, _NOON, local.tzinfo))
     return min(evening, quiet - timedelta(hours=1)) if quiet else evening
+
+
+def end_of_night(tenant: Tenant, at: datetime) -> datetime | None:
+    """Return the end of the quiet hours around ``at``. A shop without any has 03:00 to 04:00."""
+    hours = tenant.selling.quiet_hours
+    night = _NIGHT if hours.begins == hours.ends else hours
+    return night.end_after(_local(tenant, at))
 
 
 def _local(tenant: Tenant, at: datetime) -> datetime:

@@ -275,7 +275,9 @@ _SHOPS_WITH_OLD_IMPORTS = text(
 ).bindparams(lifetime=IMPORT_LIFETIME)
 _CHANNELS = text(
     "SELECT c.tenant_id, c.id FROM channels c JOIN tenants t ON t.id = c.tenant_id"
-    " WHERE c.kind = ANY(:kinds) AND c.active AND t.status = 'active' ORDER BY c.tenant_id, c.id"
+    " WHERE c.kind = ANY(:kinds)"
+    " AND (c.active AND t.status = 'active' OR c.online_since IS NOT NULL)"
+    " ORDER BY c.tenant_id, c.id"
 ).bindparams(kinds=kinds_with(lambda channel: channel.history))
 _CHANNELS_WITH_TEMPLATES = _CHANNELS.bindparams(kinds=kinds_with(lambda each: each.templates))
 _CHANNELS_TO_REPAIR = text(

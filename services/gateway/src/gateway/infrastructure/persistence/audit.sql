@@ -273,7 +273,8 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
     ' problem_until only_templates_fail state_as_of messaging_limit'
     ' unable_to_send_since needs_pairing restarts restarted_at awaits_private_contacts'
     ' first_linked_at mode_offer_dismissed greeting_text away_text'
-    ' heard_until reconnected_at history_grew_at');
+    ' heard_until reconnected_at history_grew_at'
+    ' presence_due_at presence_tried_since online_since');
 
 -- Record an event of a member's account. Arguments: the action, and the column with the member's
 -- id.

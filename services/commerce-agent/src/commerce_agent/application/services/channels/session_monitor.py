@@ -1,4 +1,4 @@
-"""The periodic check of a WAHA session, which finds an outage and restarts the session."""
+"""The periodic check of a WAHA session, which restarts it in an outage and keeps it linked."""
 
 import asyncio
 from contextlib import suppress
@@ -11,9 +11,14 @@ import structlog
 
 from commerce_agent.application.handlers.wa_message_handler import read_phone
 from commerce_agent.application.ports.channels import ChannelServer, ChannelServers, SessionState
+from commerce_agent.application.services.channels.presence import (
+    SessionPresence,
+    begin_presence_if_due,
+)
 from commerce_agent.application.tasks import repair_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
+from commerce_agent.domain.entities.tenant import Tenant
 from shared.kernel.errors import Conflict, DomainError
 from shared.kernel.ids import ChannelId
 from shared.messaging.port import Claim
@@ -46,17 +51,23 @@ class SessionMonitor:
             tenant = await uow.tenants.get(claim.tenant_id)
             channel = await uow.channels.find(ChannelId(UUID(claim.key)))
 
-        if channel is not None and channel.active and tenant.is_active:
+        if channel is not None and (_is_in_use(tenant, channel) or channel.online_since):
             async with self.servers.open(tenant, channel) as server:
                 if server is not None:
                     with suppress(Conflict):  # a webhook has stored something newer
-                        await self._check(channel, server)
+                        await self._look_after(tenant, channel, server)
 
         async with self.uow(claim.tenant_id) as uow:
             uow.tx.finish_with_commit(claim)
             await uow.commit()
 
-    async def _check(self, before: Channel, server: ChannelServer) -> None:
+    async def _look_after(self, tenant: Tenant, channel: Channel, server: ChannelServer) -> None:
+        if _is_in_use(tenant, channel):
+            await self._check(tenant, channel, server)
+        if channel.online_since:
+            await SessionPresence(self.uow, tenant, channel, server).end()
+
+    async def _check(self, tenant: Tenant, before: Channel, server: ChannelServer) -> None:
         reading = await _read(server)
 
         async with self.uow(before.tenant_id) as uow:
@@ -72,10 +83,17 @@ class SessionMonitor:
             is_restarting = _is_restart_due(channel, reading, now)
             if is_restarting:
                 channel.record_restart(now)
+            goes_online = not is_restarting and begin_presence_if_due(tenant, channel, now)
             await uow.commit()
 
         if is_restarting:
             await _restart(channel, server)
+        elif goes_online:
+            await SessionPresence(self.uow, tenant, channel, server).show()
+
+
+def _is_in_use(tenant: Tenant, channel: Channel) -> bool:
+    return channel.active and tenant.is_active
 
 
 async def _read(server: ChannelServer) -> _Reading:

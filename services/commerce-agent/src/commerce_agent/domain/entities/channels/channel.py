@@ -34,6 +34,7 @@ _RECONNECT_TIME = timedelta(seconds=45)
 """How long an engine may try to reconnect by itself."""
 _FIRST_RESTART_DELAY = timedelta(minutes=2)
 _MAX_RESTART_DELAY = timedelta(minutes=30)
+_PRESENCE_RETRY_DELAY = timedelta(minutes=30)
 _BACKOFF_RESET = timedelta(hours=1)
 _HISTORY_SYNC_TIME = timedelta(minutes=10)
 """The time allowed for a newly linked phone to copy its chats. WhatsApp does not signal the end."""
@@ -146,6 +147,12 @@ class Channel(Aggregate):
     """When it last began to catch up. Whatever holds ``heard_until`` back clears this."""
     history_grew_at: datetime | None = None
     """When a missed message was last found in the history, since ``reconnected_at``."""
+    presence_due_at: datetime | None = None
+    """The earliest time at which the session goes online again, to stay linked."""
+    presence_tried_since: datetime | None = None
+    """The first attempt to go online since the last one that succeeded."""
+    online_since: datetime | None = None
+    """Set before the session goes online, and cleared once it is certainly offline."""
 
     @classmethod
     def create(
@@ -448,6 +455,20 @@ class Channel(Aggregate):
         self.restarts = self.restarts + 1 if is_repeated else 1
         self.restarted_at = at
         self.problem = None
+
+    def plan_presence(self, due_at: datetime) -> None:
+        """Set the next time to go online, and forget the failed attempts."""
+        self.presence_due_at = due_at
+        self.presence_tried_since = None
+
+    def begin_presence(self, at: datetime) -> None:
+        """Take on the duty to go offline. The attempt counts as failed until `plan_presence`."""
+        self.online_since = at
+        self.presence_tried_since = self.presence_tried_since or at
+        self.presence_due_at = at + _PRESENCE_RETRY_DELAY
+
+    def end_presence(self) -> None:
+        self.online_since = None
 
     def report_state(
         self,

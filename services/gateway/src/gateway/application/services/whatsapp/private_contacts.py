@@ -1,13 +1,11 @@
 """The step after linking in which the owner picks her private contacts."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 
 from commerce_agent.application.services.conversations.ai_modes import AiModeService
 from commerce_agent.application.tasks import earlier_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from shared.kernel.ids import ChannelId, TenantId
-from shared.waha.recent_chats import RecentChat
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,13 +13,10 @@ class PrivateContactStep:
     uow: UnitOfWorkFactory
     modes: AiModeService
 
-    async def private_among(
-        self, tenant_id: TenantId, chats: Sequence[RecentChat]
-    ) -> set[RecentChat]:
-        """Return the chats whose contacts are private already."""
+    async def private_addresses(self, tenant_id: TenantId) -> set[str]:
+        """Return the addresses of all who are private already."""
         async with self.uow(tenant_id) as uow:
-            private = await uow.private_contacts.addresses()
-        return {chat for chat in chats if private.intersection(chat.addresses)}
+            return await uow.private_contacts.addresses()
 
     async def finish(self, tenant_id: TenantId, channel_id: ChannelId, *, actor: str) -> None:
         """Let models read the number. Chats that began meanwhile get their earlier messages."""

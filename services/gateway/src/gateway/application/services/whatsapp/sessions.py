@@ -109,6 +109,14 @@ class WhatsAppSessions:
         async with self._waha(number) as waha:
             return await read_recent_chats(waha)
 
+    async def find_lid(
+        self, tenant_id: TenantId, channel_id: ChannelId, address: str
+    ) -> str | None:
+        """Return the hidden address under which the linked phone knows a phone address."""
+        number = await self._load_context(tenant_id, channel_id)
+        async with self._waha(number) as waha:
+            return await waha.lid_of_phone(address)
+
     async def qr(self, tenant_id: TenantId, channel_id: ChannelId) -> bytes:
         """Return the pairing QR code as PNG. It is valid for about twenty seconds."""
         async with self._pairing(tenant_id, channel_id, "scan_qr_code") as waha:

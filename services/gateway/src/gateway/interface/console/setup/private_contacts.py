@@ -63,6 +63,8 @@ async def private_contacts_page(
     chats, problem = await _read_chats(view, sessions, channel_id)
     found = [chat for chat in chats if chat.matches(q.strip())]
     has_more = shown < min(len(found), _MAX_SHOWN)
+    private = await step.private_addresses(view.tenant_id)
+    unlisted = private.difference(*(chat.addresses for chat in chats))
     return await view.page(
         "console/setup/private_contacts.html",
         channel=channel,
@@ -70,7 +72,9 @@ async def private_contacts_page(
         q=q,
         total=len(chats),
         chats=found[:shown],
-        private=await step.private_among(view.tenant_id, found[:shown]),
+        private={chat for chat in found if private.intersection(chat.addresses)},
+        has_private=bool(private),
+        unlisted_phones=sorted(filter(None, map(phone_of, unlisted))),
         more=min(2 * shown, _MAX_SHOWN) if has_more else None,
     )
 

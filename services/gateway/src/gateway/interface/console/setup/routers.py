@@ -13,6 +13,7 @@ from gateway.interface.console.setup import (
     payment_accounts,
     payment_methods,
     private_contacts,
+    private_numbers,
     shop,
 )
 
@@ -25,5 +26,6 @@ SETUP_ROUTERS = (
     cloud_numbers.router,  # before the route that would match "cloud" as a number's id
     number_modes.router,
     private_contacts.router,
+    private_numbers.router,
     *(module.router for module in (checklist, shop, hours, payment_accounts, numbers, ai)),
 )
