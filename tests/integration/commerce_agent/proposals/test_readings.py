@@ -84,7 +84,7 @@ async def test_a_chat_is_read_only_once_it_is_quiet_and_only_with_a_mode(chat):
 
 
 async def test_no_tool_has_an_effect(chat):
-    await chat.says("ada parkir? mau kopi")
+    await chat.says("> halo", "ada parkir? mau kopi")
     calls = asks(
         SEARCH,
         ADD,
@@ -221,7 +221,7 @@ async def test_a_message_during_a_reading_discards_it(chat):
 
 @pytest.mark.parametrize(("price", "passes"), [("25.000", True), ("19.500", False)])
 async def test_a_reply_is_checked(chat, price, passes):
-    await chat.says("es kopi susu gula aren berapa?")
+    await chat.says("> halo", "es kopi susu gula aren berapa?")
     reply = f"Es Kopi Susu Gula Aren Regular Rp{price}, Kak."
     await chat.read(asks(SEARCH), proposes(reply=reply))
 
@@ -235,7 +235,7 @@ async def test_a_reply_is_checked(chat, price, passes):
     [("ok makasih", "no", False), ("mbak, ibu udah sampe?", "yes", False), ("buka?", "no", True)],
 )
 async def test_a_message_that_needs_no_reply_is_no_work(chat, text, verdict, waits):
-    await chat.says(text)
+    await chat.says("> halo", text)
     chat.model.verdicts(f'{{"silence": "{verdict}"}}')
     await chat.read(proposes(needs_no_reply=True))
 

@@ -39,7 +39,7 @@ from commerce_agent.application.ports.payments.stores import (
     ReconciliationStore,
     UnmatchedProofStore,
 )
-from commerce_agent.application.ports.readings import TranscriptStore
+from commerce_agent.application.ports.readings import ReadingFacts, TranscriptStore
 from commerce_agent.application.ports.restore_review import RestoreReviewStore
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
 from commerce_agent.application.ports.turns.store import JournalEntry, TurnSnapshotReader, TurnStore
@@ -137,6 +137,7 @@ class UnitOfWork(Protocol):
     notification_templates: NotificationTemplateStore
     whatsapp_templates: WhatsAppTemplateRepository
     turns: TurnStore
+    reading_facts: ReadingFacts
     transcripts: TranscriptStore
     turn_snapshots: TurnSnapshotReader
     inbox: Inbox

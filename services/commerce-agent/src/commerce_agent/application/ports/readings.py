@@ -42,6 +42,8 @@ class ChatToRead:
     """The basket whose recap awaits a yes."""
     may_reply: bool = False
     must_reply: bool = False
+    drafts_reply: bool = True
+    """False if nobody would see a draft in time. Its check costs a model call."""
 
     def proposal(self, content: ProposalContent, quoted_ids: Sequence[UUID]) -> Proposal:
         """Make a proposal for this chat."""
@@ -66,6 +68,7 @@ class Reading:
     cancelled: Sequence[Order] = ()
     """The recorded orders that the chat has called off. Only staff cancel them."""
     needs_no_reply: bool = False
+    is_personal: bool = False
     is_incomplete: bool = False
     """True if an order or payment that may be real was refused, so that staff must look."""
 
@@ -79,6 +82,17 @@ class ChatReader(Protocol):
         Raises:
             AgentUnavailable: no model can answer now, or the budget is spent.
             ReadingFailed: the model refuses, or never comes to a result.
+        """
+        ...
+
+
+class ReadingFacts(Protocol):
+    """The stored facts that decide whether and when a chat is read."""
+
+    async def have_both_written(self, conversation_id: ConversationId) -> bool:
+        """Check for a message or a reaction of the contact, and one of staff or the AI.
+
+        Greetings and notifications do not count, and a broadcast list only once it is answered.
         """
         ...
 

@@ -134,6 +134,14 @@ class Conversation(Aggregate):
     """The ``last_message_at`` at which it was last checked for a lost sale."""
     reading_due_at: datetime | None = None
     """When the agent reads its new messages. Until it has, the chat's proposals are outdated."""
+    is_reading_asked: bool = False
+    """True from a request of staff until its reading ends. One side's messages are then enough."""
+    failed_readings: int = 0
+    """The number of readings in a row that came to no result."""
+    backlog_since: datetime | None = None
+    """Since when a pause or a failure has kept it unread. The next reading goes back that far."""
+    personal_since: datetime | None = None
+    """When a reading found it personal. It reaches no model until staff decide."""
 
     def record_inbound(self, *, sent_at: datetime, now: datetime) -> int:
         """Register a customer message that needs a reply and return its sequence number."""
@@ -176,7 +184,8 @@ class Conversation(Aggregate):
         self.mark_read()
         self.mark_reviewed()
         self.end_incident()
-        self.reading_due_at = None
+        self.end_personal_pause()
+        self.finish_reading()
         self.move(ConversationStatus.RESOLVED, actor=actor, at=at)
 
     def record_staff_message(self, written_at: datetime) -> None:
@@ -226,10 +235,28 @@ class Conversation(Aggregate):
 
     def await_reading(self, *, at: datetime) -> None:
         """Outdate its proposals. The time always changes, so that a running reading notices."""
-        self.reading_due_at = max(at, (self.reading_due_at or at) + timedelta.resolution)
+        self.reading_due_at = at + timedelta.resolution if at == self.reading_due_at else at
+
+    def ask_for_reading(self, *, at: datetime) -> None:
+        self.await_reading(at=at)
+        self.is_reading_asked = True
 
     def finish_reading(self) -> None:
         self.reading_due_at = None
+        self.is_reading_asked = False
+        self.failed_readings = 0
+        self.backlog_since = None
+
+    def fail_reading(self, *, at: datetime) -> None:
+        self.failed_readings += 1
+        self.backlog_since = self.backlog_since or at
+
+    def pause_as_personal(self, *, at: datetime) -> None:
+        self.personal_since = at
+
+    def end_personal_pause(self) -> None:
+        self.backlog_since = _earliest(self.backlog_since, self.personal_since)
+        self.personal_since = None
 
     def request_earlier(self, *, at: datetime) -> None:
         self.earlier_requested_at = at
@@ -555,6 +582,8 @@ class Conversation(Aggregate):
         if self.reviewed_at:
             self.reviewed_at = gone.reviewed_at and min(self.reviewed_at, gone.reviewed_at)
         self.redirected_at = _latest(self.redirected_at, gone.redirected_at)
+        self.personal_since = _earliest(self.personal_since, gone.personal_since)
+        self.backlog_since = _earliest(self.backlog_since, gone.backlog_since)
 
         self.first_unanswered_at = _earliest(self.first_unanswered_at, gone.first_unanswered_at)
         self.waiting_since = _earliest(self.waiting_since, gone.waiting_since)

@@ -135,6 +135,8 @@ class Customer(Aggregate):
     """Overrides the mode of every number."""
     private_since: datetime | None = None
     """Set while the contact is private. No message has been stored since."""
+    stays_readable: bool = False
+    """True once staff have let a chat that looks personal be read. They are not asked again."""
     private_until: datetime | None = None
     """When the contact last ceased to be private. No earlier message is stored afterwards."""
 
@@ -380,6 +382,10 @@ class Customer(Aggregate):
         self.private_since = at if self.is_private else None
         ends = (self.private_until, duplicate.private_until)
         self.private_until = max(filter(None, ends), default=None)
+        self.stays_readable = self.stays_readable or duplicate.stays_readable
+
+    def keep_readable(self) -> None:
+        self.stays_readable = True
 
     def learn_phone(self, phone: Phone | None) -> None:
         """Take the number that WhatsApp revealed, unless one is known."""

@@ -19,7 +19,7 @@ def chat_mode(channel: Channel, customer: Customer) -> AiMode | None:
 
 
 def may_model_read(channel: Channel, customer: Customer) -> bool:
-    """Check whether the chat's messages and files may reach a model."""
+    """Check the number's and the contact's part of `may_reach_model`, which is the whole rule."""
     return customer.ai_mode is not AiMode.PRIVATE and not channel.awaits_private_contacts
 
 

@@ -331,7 +331,7 @@ class StaffAssistant:
         conversation = await self.conversations.get(tenant_id, conversation_id)
         if self.uow is not None:
             async with self.uow(tenant_id) as uow:
-                await require_model_may_read(uow, conversation_id)
+                await require_model_may_read(uow, conversation_id, is_asked=True)
         return conversation
 
     async def _chat(

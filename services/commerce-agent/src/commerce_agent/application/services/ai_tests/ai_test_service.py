@@ -89,7 +89,7 @@ class AiTestService:
         Raises `ConversationNotFound`, `ChatHiddenFromModels`, `IncompleteAiTest`.
         """
         async with self.uow(tenant_id) as uow:
-            await require_model_may_read(uow, chat)
+            await require_model_may_read(uow, chat, is_asked=True)
         rows = await read_visit(self.threads, tenant_id, chat, up_to)
         if not (pairs := exchanges(rows)):
             raise IncompleteAiTest

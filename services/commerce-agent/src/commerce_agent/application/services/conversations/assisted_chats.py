@@ -17,12 +17,42 @@ class ChatHiddenFromModels(Conflict):
     )
 
 
-async def require_model_may_read(uow: UnitOfWork, conversation_id: ConversationId) -> None:
-    """Refuse a chat that must reach no model. Raises `ChatHiddenFromModels`."""
-    conversation = await uow.conversations.get(conversation_id)
+class ChatLooksPersonal(ChatHiddenFromModels):
+    code = "chat_looks_personal"
+    message = "This chat looks personal, so the AI does not read it. Decide that under To record."
+
+
+async def may_reach_model(
+    uow: UnitOfWork, conversation: Conversation, *, is_asked: bool = False
+) -> bool:
+    """Check whether a chat's words and files may go to a model or its provider now.
+
+    An assisted chat may once both sides have written, or if staff ask. An open order stands for
+    both sides, because a receipt may be all that its customer ever sends.
+    """
     channel = await uow.channels.get(conversation.channel_id)
-    if not may_model_read(channel, await uow.customers.get(conversation.customer_id)):
-        raise ChatHiddenFromModels
+    customer = await uow.customers.get(conversation.customer_id)
+    if not may_model_read(channel, customer) or conversation.personal_since:
+        return False
+    if is_asked or conversation.is_reading_asked:
+        return True
+
+    now = await uow.now()
+    is_left_to_staff = conversation.is_assisted or conversation.waits_for_mode
+    if not is_left_to_staff and await _answers_from(uow, conversation, now) == now:
+        return True
+    if await uow.reading_facts.have_both_written(conversation.id):
+        return True
+    return await uow.private_contacts.has_open_order(customer.id)
+
+
+async def require_model_may_read(
+    uow: UnitOfWork, conversation_id: ConversationId, *, is_asked: bool = False
+) -> None:
+    """Raise `ChatHiddenFromModels` unless `may_reach_model` allows the chat."""
+    conversation = await uow.conversations.get(conversation_id)
+    if not await may_reach_model(uow, conversation, is_asked=is_asked):
+        raise ChatLooksPersonal if conversation.personal_since else ChatHiddenFromModels
 
 
 async def apply_mode(

@@ -16,6 +16,7 @@ from commerce_agent.application.ports.readings import ChatReader, ChatToRead, Re
 from commerce_agent.application.ports.turns.sent_questions import PendingRecap
 from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, AgentUnavailable
 from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.services.conversations.assisted_chats import may_reach_model
 from commerce_agent.application.services.conversations.waiting import settle_waiting
 from commerce_agent.application.services.model_health.outage import (
     open_model_ticket,
@@ -253,6 +254,9 @@ async def _should_read(uow: UnitOfWork, conversation: Conversation) -> bool:
         raise Postpone(_RETRY_DELAY)
     if conversation.awaits_earlier(await uow.now()):
         raise Postpone(timedelta(seconds=1))
+    if not await may_reach_model(uow, conversation):
+        conversation.finish_reading()
+        return False
     return True
 
 

@@ -47,7 +47,7 @@ class ReadingRequests:
                 return None
             if text := await _current_reply(uow, conversation):
                 return text
-            conversation.await_reading(at=await uow.now())
+            conversation.ask_for_reading(at=await uow.now())
             await uow.tx.enqueue(reading_task(conversation_id, must_reply=True))
             await uow.commit()
 

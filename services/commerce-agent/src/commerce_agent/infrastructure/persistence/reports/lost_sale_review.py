@@ -8,6 +8,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, and_, delete, func, insert, or_, select
 
 from commerce_agent.application.ports.turns.shop_agent import HistoryMessage, ToolResultStep
+from commerce_agent.application.services.conversations.assisted_chats import may_reach_model
 from commerce_agent.application.services.reports.lost_sales import (
     CHAT_SPAN,
     QUIET_TIME,
@@ -16,7 +17,6 @@ from commerce_agent.application.services.reports.lost_sales import (
 )
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.services.ai_modes import may_model_read
 from commerce_agent.domain.services.text.message_text import as_typed
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import COUNTS_AS_SALE
@@ -76,8 +76,7 @@ def _is_same_sale(conversation: Conversation, at: datetime) -> ColumnElement[boo
 async def _read(uow: SqlUnitOfWork, conversation: Conversation) -> QuietChat | None:
     """Read the chat, unless it is a test, has a paid order, or has no new customer message."""
     channel = await uow.channels.get(conversation.channel_id)
-    customer = await uow.customers.get(conversation.customer_id)
-    if channel.is_test or not may_model_read(channel, customer):
+    if channel.is_test or not await may_reach_model(uow, conversation):
         return None
     if conversation.is_assisted:  # it may be no sale, or one that is not recorded yet
         return None
