@@ -105,8 +105,8 @@ async def chat(shop, *webhooks):
 
 async def record_in_one_tap(page, stack):
     await stack.database.jump(200)  # the chat goes quiet
-    await until(lambda: stack.database.fetchval("SELECT count(*) = 2 FROM proposals"))
     await page.goto(f"{stack.base_url}/console/proposals")
+    await until(lambda: stack.database.fetchval("SELECT count(*) = 2 FROM proposals"))
     assert await page_problems(page) == []
     await tap(page, "Catat dengan pembayarannya")
     await expect(page.locator(".proposal")).to_have_count(0)

@@ -6,7 +6,6 @@ from functools import partial
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.readings import ReadingFailed
 from commerce_agent.application.ports.turns.shop_agent import AgentUnavailable
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.requests import NoReplyProposed, ReadingRequests
@@ -263,18 +262,6 @@ async def test_without_a_reading_the_proposals_stay_outdated(chat, change, endin
     assert await chat.read() == ending
     assert len(chat.model.calls) == 1
     assert await chat.is_outdated()
-
-
-async def test_a_model_that_never_proposes_leaves_the_chat_unread(chat):
-    await chat.says(*SALE)
-    with pytest.raises(ReadingFailed):
-        await chat.read(*["Baik, sudah saya catat pesanannya."] * 5)
-    async with chat.uow() as uow:
-        await chat.env.container.routes["conversation.reading"].give_up(uow.tx, None, "failed")
-        await uow.commit()
-
-    assert await chat.is_outdated()
-    assert await chat.env.count("tickets", "subject ~ 'could not read a chat'") == 1
 
 
 async def test_a_yes_after_her_line_is_proposed_without_a_model(after_recap):

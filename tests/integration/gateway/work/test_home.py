@@ -7,7 +7,12 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from commerce_agent.infrastructure.persistence.work.kinds import KEPT_MONEY, KINDS, TO_PREPARE
+from commerce_agent.infrastructure.persistence.work.kinds import (
+    KEPT_MONEY,
+    KINDS,
+    PERSONAL_CHATS,
+    TO_PREPARE,
+)
 from shared.kernel.clock import utc_now
 from tests.support import rows
 from tests.support.browser import open_browser
@@ -66,7 +71,11 @@ async def test_badges_and_tabs_agree_with_home_for_each_member(http, work, owner
         status = await text_of(http, "/console/status", member)
         return json.loads(re.search(r"id=\"counts\" value='([^']+)'", status)[1])
 
-    each_once = {kind.english.title: 1 for kind in KINDS if kind not in (TO_PREPARE, KEPT_MONEY)}
+    each_once = {
+        kind.english.title: 1
+        for kind in KINDS
+        if kind not in (TO_PREPARE, KEPT_MONEY, PERSONAL_CHATS)
+    }
     assert await home() == each_once | {"Parcels to pack": 2}
     assert await badges(owner) == {"inbox": 5, "orders": 2, "tickets": 1, "proposals": 2}
     tab = await work.must("GET", "/conversations?view=needs_person")

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 import pytest_asyncio
 
 from commerce_agent.application.services.conversations.readings import QUIET_TIME
+from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.scripted_model import ScriptedModel, asks
@@ -42,8 +43,9 @@ class PhoneChat:
         assert await self.env.do(await self.env.claim("inbox.waha")) == "done"
 
     async def read(self, *answers):
-        """Let the chat go quiet, and return how its reading ended."""
+        """Let the chat go quiet, look at its proposals, and return how its reading ended."""
         self.model.script(*answers)
+        await ReadingRequests(lambda _: self.uow()).read_when_quiet(self.env.tenant)
         await self.wait(2 * QUIET_TIME.total_seconds())
         return await self.env.do(await self.env.claim("conversation.reading"))
 

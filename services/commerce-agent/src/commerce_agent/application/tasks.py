@@ -80,14 +80,26 @@ READING_TASK: Final = "conversation.reading"
 
 
 def reading_task(
-    conversation_id: ConversationId, at: datetime | None = None, *, must_reply: bool = False
+    conversation_id: ConversationId,
+    at: datetime | None = None,
+    *,
+    must_reply: bool = False,
+    drafts_reply: bool = True,
+    model_works: bool = False,
 ) -> Task:
-    """Build the task in which the agent reads a chat for proposals, now or at ``at``."""
+    """Build the task in which the agent reads a chat for proposals, now or at ``at``.
+
+    ``model_works`` marks the retry of a failed reading after the model has answered elsewhere.
+    """
     return Task(
         queue=Queue.CRM_TASKS,
         kind=READING_TASK,
         key=str(conversation_id),
-        payload={"must_reply": must_reply},
+        payload={
+            "must_reply": must_reply,
+            "drafts_reply": drafts_reply,
+            "model_works": model_works,
+        },
         available_at=at,
         priority=0 if must_reply else -1,
     )

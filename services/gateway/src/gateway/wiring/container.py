@@ -125,6 +125,9 @@ from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowl
 from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from commerce_agent.infrastructure.persistence.proposals.personal_chats import (
+    SqlPersonalChatQueries,
+)
 from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from commerce_agent.infrastructure.persistence.shipments import SqlShipmentQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
@@ -144,6 +147,7 @@ from gateway.application.services.auth.staff import StaffService
 from gateway.application.services.auth.two_factor import TwoFactor
 from gateway.application.services.conversations.attachments import MessageFileReader
 from gateway.application.services.conversations.live_stream import LiveStream
+from gateway.application.services.conversations.personal_chats import PersonalChats
 from gateway.application.services.conversations.presence import Presence
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.application.services.dead_letter_service import DeadLetterService
@@ -203,6 +207,8 @@ class HelpdeskServices:
     inbox_queries: SqlInboxQueries
     open_work: SqlOpenWork
     follow_ups: FollowUpServices
+    personal_chats: PersonalChats
+    personal_chat_queries: SqlPersonalChatQueries
     readings: ReadingRequests
     chat_templates: ChatTemplates
     ai_tests: AiTestService

@@ -51,12 +51,16 @@ from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInb
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
+from commerce_agent.infrastructure.persistence.proposals.personal_chats import (
+    SqlPersonalChatQueries,
+)
 from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
 from commerce_agent.infrastructure.whatsapp_cloud import GraphClients, MetaTemplateCatalog
 from gateway.application.services.conversations.live_stream import LiveStream
+from gateway.application.services.conversations.personal_chats import PersonalChats
 from gateway.application.services.conversations.presence import Presence
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.application.services.whatsapp.private_contacts import PrivateContactStep
@@ -126,6 +130,7 @@ def _build_helpdesk(
     uow = partial(SqlUnitOfWork, database, seen=visibility)
     conversations = ConversationService(uow, announcements)
     threads = SqlConversationQueries(database, visibility)
+    contact_modes = ContactModeService(uow, AiModeService(uow, announcements))
     return HelpdeskServices(
         conversations=conversations,
         conversation_queries=threads,
@@ -138,7 +143,7 @@ def _build_helpdesk(
         ticket_templates=TicketTemplateService(uow),
         ticket_queries=SqlTicketQueries(database, visibility),
         customers=CustomerService(uow, utc_now),
-        contact_modes=ContactModeService(uow, AiModeService(uow, announcements)),
+        contact_modes=contact_modes,
         sending=WhatsAppSender(conversations, channels),
         inbox_queries=SqlInboxQueries(database, visibility),
         open_work=SqlOpenWork(database, visibility),
@@ -148,6 +153,8 @@ def _build_helpdesk(
             queries=SqlFollowUpQueries(database, visibility),
             settings=FollowUpSettings(uow),
         ),
+        personal_chats=PersonalChats(uow, contact_modes),
+        personal_chat_queries=SqlPersonalChatQueries(database, visibility),
         readings=ReadingRequests(uow),
         chat_templates=ChatTemplates(uow, announcements),
         proposals=ProposalService(

@@ -12,7 +12,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalContent
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.services.proposals.transcript import TranscriptLine
-from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProposalId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId
 
@@ -94,6 +94,18 @@ class ReadingFacts(Protocol):
 
         Greetings and notifications do not count, and a broadcast list only once it is answered.
         """
+        ...
+
+    async def has_trade(self, customer_id: CustomerId) -> bool:
+        """Check whether a customer has ever ordered, or has an open card in any chat."""
+        ...
+
+    async def has_proposal_webhook(self) -> bool:
+        """Check whether a program is told of each new proposal."""
+        ...
+
+    async def failed_chats(self) -> Mapping[ConversationId, int]:
+        """Return the chats whose last reading failed, with their ``failed_readings``."""
         ...
 
 

@@ -247,9 +247,15 @@ class Conversation(Aggregate):
         self.failed_readings = 0
         self.backlog_since = None
 
-    def fail_reading(self, *, at: datetime) -> None:
-        self.failed_readings += 1
-        self.backlog_since = self.backlog_since or at
+    def fail_reading(self, *, max_count: int) -> None:
+        self.failed_readings = min(self.failed_readings + 1, max_count)
+        self.backlog_since = self.backlog_since or self.last_message_at
+
+    def abandon_reading(self) -> None:
+        """Stop waiting for a model. A later reading still covers the unread messages."""
+        backlog_since = self.backlog_since or self.last_message_at
+        self.finish_reading()
+        self.backlog_since = backlog_since
 
     def pause_as_personal(self, *, at: datetime) -> None:
         self.personal_since = at

@@ -23,7 +23,7 @@ class ProposalRepository(Protocol):
         """Return the chat to lock before a proposal is loaded. Raises `ProposalNotFound`."""
         ...
 
-    async def chats_to_read(self) -> Sequence[ConversationId]:
+    async def chats_to_read(self, *, due_after: datetime | None = None) -> Sequence[ConversationId]:
         """List the chats that have messages which the agent has not read."""
         ...
 

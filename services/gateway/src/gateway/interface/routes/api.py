@@ -51,7 +51,7 @@ from gateway.interface.console.money import (
 from gateway.interface.console.orders import cod_refund, refund_items
 from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.pricing import order_adjustments, rates, tax
-from gateway.interface.console.proposals import hand_overs
+from gateway.interface.console.proposals import hand_overs, personal_chats
 from gateway.interface.console.proposals import routes as proposal_routes
 from gateway.interface.console.returns import routers as return_routers
 from gateway.interface.console.settings import (
@@ -201,6 +201,7 @@ def include_routes(app: FastAPI) -> None:
         vouchers.router,
         proposal_routes.router,
         hand_overs.router,
+        personal_chats.router,
         price_lists.router,
         tax.router,
         rates.router,

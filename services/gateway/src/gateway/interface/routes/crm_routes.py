@@ -28,6 +28,7 @@ from gateway.interface.controllers.crm.conversations import (
     conversation_controller,
     inbox_controller,
     participant_controller,
+    personal_chat_controller,
     proposal_controller,
 )
 from gateway.interface.controllers.crm.delivery import rates_controller, rules_controller
@@ -129,6 +130,7 @@ CRM_ROUTERS = tuple(
         participant_controller,
         follow_up_controller,
         proposal_controller,
+        personal_chat_controller,
         label_controller,
         quick_reply_controller,
         knowledge_controller,

@@ -7,6 +7,9 @@ from typing import Final
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
+from commerce_agent.application.services.conversations.failed_readings import (
+    retry_failed_readings,
+)
 from commerce_agent.application.services.conversations.hand_over import return_conversation
 from commerce_agent.application.tasks import timer_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -110,6 +113,8 @@ async def follow_shop_settings(uow: UnitOfWork, event: TenantUpdated) -> None:
     """Check the assisted chats again after the shop's model or hours have changed."""
     if _SHOP_FIELDS.intersection(event.fields):
         await _follow_later(uow, await uow.conversations.ids_waiting_for_mode())
+    if "llm_config_name" in event.fields:
+        await retry_failed_readings(uow, is_new_model=True)
 
 
 async def _follow_later(uow: UnitOfWork, conversation_ids: Iterable[ConversationId]) -> None:

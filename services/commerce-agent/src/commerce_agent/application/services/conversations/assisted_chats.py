@@ -2,6 +2,9 @@
 
 from datetime import datetime
 
+from commerce_agent.application.services.conversations.personal_pause import (
+    review_pause,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.services.ai_modes import ai_answers_from, has_mode, may_model_read
@@ -59,6 +62,7 @@ async def apply_mode(
     uow: UnitOfWork, conversation: Conversation, *, at: datetime
 ) -> datetime | None:
     """Update ``is_assisted``, which pauses the AI, and return the result of `ai_answers_from`."""
+    await review_pause(uow, conversation)
     answers_from = await _answers_from(uow, conversation, at)
     if answers_from == at:
         conversation.end_assisting()
@@ -74,6 +78,8 @@ async def _answers_from(
     customer = await uow.customers.get(conversation.customer_id)
     if not has_mode(channel, customer):
         return at
+    if conversation.personal_since:
+        return None
     tenant = await uow.tenants.get(conversation.tenant_id)
     has_demo_model = await uow.turn_snapshots.is_demo_model(tenant.llm_config_name)
     return ai_answers_from(channel, customer, tenant, has_demo_model=has_demo_model, at=at)

@@ -9,6 +9,9 @@ from uuid import UUID
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import UnannouncedOrder
 from commerce_agent.application.services.conversations.hand_over import language_for
+from commerce_agent.application.services.conversations.personal_pause import (
+    review_pause,
+)
 from commerce_agent.application.services.conversations.recorded_proposals import close_recorded
 from commerce_agent.application.services.notifications.confirmations import (
     announce_placed,
@@ -68,6 +71,7 @@ class OrderFollowUp:
                     await announce_placed(uow, conversation, await language_for(uow, conversation))
                 await uow.conversations.follow_orders(conversation.customer_id)
                 await close_recorded(uow, conversation)
+                await review_pause(uow, conversation)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         await self.announcements.conversation_changed(claim.tenant_id, conversation_id)

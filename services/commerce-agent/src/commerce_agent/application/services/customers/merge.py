@@ -1,7 +1,7 @@
 """Merges two customers who are one person. Callers commit."""
 
 from commerce_agent.application.services.customers.private_contacts import close_private_chats
-from commerce_agent.application.tasks import reading_task, turn_task
+from commerce_agent.application.tasks import follow_up_task, reading_task, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
@@ -39,6 +39,9 @@ async def merge_customers(uow: UnitOfWork, target: Customer, source: Customer) -
     await uow.customers.remove(source)
     if target.is_private:
         await close_private_chats(uow, target)
+    for conversation in await uow.conversations.of_customers([target.id]):
+        if conversation.personal_since:  # the other record may have an order
+            await uow.tx.enqueue(follow_up_task(conversation.id))
 
 
 async def _merge_conversations(uow: UnitOfWork, target: Conversation, source: Conversation) -> None:
@@ -46,7 +49,9 @@ async def _merge_conversations(uow: UnitOfWork, target: Conversation, source: Co
     if target.owner is Owner.AI and target.first_unanswered_at is not None:
         await uow.tx.enqueue(turn_task(target.id))
     if source.reading_due_at is not None:
-        target.await_reading(at=source.reading_due_at)
+        target.await_reading(
+            at=min(source.reading_due_at, target.reading_due_at or source.reading_due_at)
+        )
         await uow.tx.enqueue(reading_task(target.id, target.reading_due_at))
     merged = ConversationsMerged(
         tenant_id=uow.tx.tenant_id,

@@ -5,6 +5,9 @@ from dataclasses import dataclass, replace
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.model_health import ProbeResult, ShopModels
+from commerce_agent.application.services.conversations.failed_readings import (
+    retry_failed_readings,
+)
 from commerce_agent.application.services.model_health.outage import return_after_outage
 from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -48,10 +51,13 @@ class ModelCheck:
         async with self.uow(claim.tenant_id) as uow:
             health = await uow.model_health.get(role)
             was_outage = health.is_outage
+            is_new_model = findings.description.model != health.description.model
             await _apply(uow, health, findings)
             is_answering = role is ModelRole.CHAT and findings.probe and not health.is_outage
             if is_answering:
                 await _resolve_tickets(uow)
+            if role is ModelRole.CHAT and (is_new_model or (is_answering and was_outage)):
+                await retry_failed_readings(uow, is_new_model=is_new_model)
             await uow.commit()
 
         if is_answering and was_outage:

@@ -10,27 +10,29 @@ from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.readings import ChatReader, ChatToRead, Reading, ReadingFailed
-from commerce_agent.application.ports.turns.sent_questions import PendingRecap
 from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, AgentUnavailable
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.conversations.assisted_chats import may_reach_model
-from commerce_agent.application.services.conversations.waiting import settle_waiting
+from commerce_agent.application.services.conversations.failed_readings import (
+    record_failure,
+    retry_failed_readings,
+)
 from commerce_agent.application.services.model_health.outage import (
     open_model_ticket,
     record_outage,
     suspect_model,
 )
-from commerce_agent.application.services.orders.hand_overs import propose_hand_over
 from commerce_agent.application.services.proposals.recaps import (
-    has_newer_recap,
     is_of_recap,
     propose_recap,
-    with_later_messages,
 )
-from commerce_agent.application.services.tickets.called_off import report_called_off
+from commerce_agent.application.services.proposals.renewal import (
+    open_proposals,
+    renew_proposals,
+    still_counting,
+)
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.services.turns.context import (
     MAX_HISTORY_MESSAGES,
@@ -46,13 +48,6 @@ from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.services.ai_modes import may_model_read
-from commerce_agent.domain.services.proposals.changes import (
-    called_off,
-    follow_order,
-    is_retracted_by_customer,
-    is_retracted_by_staff,
-)
-from commerce_agent.domain.services.proposals.transcript import TranscriptLine
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, TurnId
@@ -66,6 +61,9 @@ from shared.messaging.port import Claim, Postpone
 _WINDOW: Final = timedelta(days=8)
 """The period before a chat's last message that is read, and the longest delay of a reading."""
 _MAX_LINES: Final = 80
+_MAX_BACKLOG_LINES: Final = 400
+"""The limit for lines that may be unread. Staff are told to check a chat that has more."""
+_LONGEST_WAIT: Final = timedelta(days=1)
 _MAX_ORDERS: Final = 20
 _MAX_LISTED_VARIANTS: Final = 200
 _MAX_CATALOGUE_LENGTH: Final = 5000
@@ -102,7 +100,6 @@ class ReadingService:
 
         Raises:
             Postpone: the AI is paused, or may not or cannot read at the moment.
-            ReadingFailed: the task becomes a dead letter, and the chat stays unread.
         """
         async with self.uow(claim.tenant_id) as uow:
             conversation = await uow.conversations.find(ConversationId(UUID(claim.key)))
@@ -114,16 +111,33 @@ class ReadingService:
         chat = await self._with_books(chat, conversation.customer_id)
 
         try:
+            await self._read(claim, chat, version)
+        except ReadingFailed as error:
+            async with self.uow(claim.tenant_id) as uow:
+                await self.give_up(uow, claim, error.code)
+                uow.tx.finish_with_commit(claim)
+                await uow.commit()
+
+    async def _read(self, claim: Claim, chat: ChatToRead, version: _ChatVersion) -> None:
+        try:
             reading = await self.reader.read(chat) if self.reader else None
         except AgentUnavailable as error:
             await self._report(claim, error)
-            if any(map(is_of_recap, _open(chat))):
+            if any(map(is_of_recap, open_proposals(chat))):
                 await self._store(chat, version, None, claim=None)
             raise Postpone(_RETRY_DELAY) from error
         await self._store(chat, version, reading, claim=claim)
+        if reading is not None:
+            async with self.uow(claim.tenant_id) as uow:
+                await retry_failed_readings(uow)
+                await uow.commit()
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
-        """Tell the owner, once a day, that a chat stays unread. The caller commits."""
+        """Plan a failed reading's retry, and tell the owner once a day. The caller commits."""
+        conversation = await uow.conversations.find(ConversationId(UUID(claim.key)))
+        if conversation is None or conversation.reading_due_at is None:
+            return
+        await record_failure(uow, conversation, model_works=bool(claim.payload.get("model_works")))
         error = AgentMisconfigured(ReadingFailed.message, cause=code)
         await open_model_ticket(
             uow, "reading_failed", error, occasion=str((await uow.now()).date())
@@ -135,8 +149,14 @@ class ReadingService:
         snapshot = await uow.turn_snapshots.read(
             conversation, known_stamp=None, history=MAX_HISTORY_MESSAGES
         )
-        since = (conversation.last_message_at or snapshot.now) - _WINDOW
-        transcript = await uow.transcripts.read(conversation.id, since=since, limit=_MAX_LINES)
+        last_at = conversation.last_message_at or snapshot.now
+        since = (conversation.backlog_since or last_at) - _WINDOW
+        transcript = await uow.transcripts.read(
+            conversation.id, since=since, limit=_MAX_BACKLOG_LINES
+        )
+        unread_since = (conversation.backlog_since or last_at) - _LONGEST_WAIT
+        unread = sum(line.at >= unread_since for line in transcript)
+        transcript = transcript[-max(unread, _MAX_LINES) :]
         proposals = await uow.proposals.of_conversation(conversation.id, closed_since=since)
         background = replace(
             snapshot.background,
@@ -158,10 +178,11 @@ class ReadingService:
             turn=turn,
             unanswered=message_steps(snapshot),
             transcript=transcript,
-            proposals=_still_counting(proposals, transcript, turn.asked),
+            proposals=still_counting(proposals, transcript, turn.asked),
             basket=await uow.orders.find(turn.asked.question.order_id) if turn.asked else None,
             may_reply=must_reply or (is_with_staff and bool(snapshot.waiting)),
             must_reply=must_reply,
+            drafts_reply=bool(claim.payload.get("drafts_reply", True)),
         )
         if is_with_staff and (agreed := propose_recap(chat, proposals)):
             chat = replace(chat, proposals=[*chat.proposals, agreed], unseen_ids={agreed.id})
@@ -221,8 +242,9 @@ class ReadingService:
             if conversation is not None and await _should_read(uow, conversation):
                 stored = await uow.proposals.of_conversation(conversation.id)
                 if _ChatVersion.of(conversation, stored) == version:
-                    await _renew(uow, conversation, chat, stored, reading)
-                    if reading is not None and reading.is_incomplete:
+                    await renew_proposals(uow, conversation, chat, stored, reading)
+                    is_cut = len(chat.transcript) >= _MAX_BACKLOG_LINES
+                    if reading is not None and (reading.is_incomplete or is_cut):
                         await _report_incomplete(uow, chat, self.public_url)
                 elif conversation.reading_due_at == version.reading_due_at:
                     raise Postpone(timedelta(0))  # only a message enqueues the task again
@@ -237,17 +259,24 @@ async def _should_read(uow: UnitOfWork, conversation: Conversation) -> bool:
 
     If it is not, its orders and payments stay outdated, and staff can still edit them.
     """
+    if conversation.reading_due_at is None:  # a retry or a request has met a finished reading
+        return False
     tenant = await uow.tenants.get(conversation.tenant_id)
     channel = await uow.channels.get(conversation.channel_id)
     customer = await uow.customers.get(conversation.customer_id)
     now = await uow.now()
-    is_too_old = now - (conversation.reading_due_at or now) > _WINDOW
+    delay = now - conversation.reading_due_at
+    is_too_old = delay > _WINDOW and not conversation.failed_readings
     if tenant.proposals_off or customer.ai_mode is AiMode.PRIVATE or is_too_old:
         proposals = await uow.proposals.of_conversation(conversation.id)
         for proposal in proposals:
             if proposal.content.kind is ProposalKind.REPLY:
                 proposal.close(ProposalStatus.WITHDRAWN, at=now)
-        if not any(proposal.is_open for proposal in proposals):
+        if any(proposal.is_open for proposal in proposals):
+            return False
+        if is_too_old:
+            conversation.abandon_reading()
+        else:
             conversation.finish_reading()
         return False
     if tenant.ai_paused_at or not tenant.is_active or not may_model_read(channel, customer):
@@ -258,92 +287,6 @@ async def _should_read(uow: UnitOfWork, conversation: Conversation) -> bool:
         conversation.finish_reading()
         return False
     return True
-
-
-def _still_counting(
-    proposals: Sequence[Proposal], transcript: Sequence[TranscriptLine], asked: PendingRecap | None
-) -> list[Proposal]:
-    """Return the earlier orders and payments, without those that have to be proposed again."""
-    counting = []
-    for proposal in proposals:
-        if (
-            proposal.content.kind is ProposalKind.REPLY
-            or proposal.status is ProposalStatus.WITHDRAWN
-        ):
-            continue
-        is_void = is_retracted_by_staff(proposal, transcript) or has_newer_recap(proposal, asked)
-        if not (proposal.is_open and is_void):
-            counting.append(proposal)
-    return counting
-
-
-def _open(chat: ChatToRead) -> list[Proposal]:
-    return [proposal for proposal in chat.proposals if proposal.is_open]
-
-
-async def _renew(
-    uow: UnitOfWork,
-    conversation: Conversation,
-    chat: ChatToRead,
-    stored: Sequence[Proposal],
-    reading: Reading | None,
-) -> None:
-    if reading is not None:
-        current = _after(reading, chat, stored)
-    elif all(map(is_of_recap, _open(chat))):
-        kept = (_as_kept(proposal, chat, is_read=False) for proposal in _open(chat))
-        current = [with_later_messages(proposal, chat) for proposal in kept]
-    else:
-        return  # what a model has proposed stays outdated until a model has read on
-
-    stored_ids = {proposal.id for proposal in stored}
-    current_ids = {proposal.id for proposal in current}
-    # A recap's proposal is stored even if the model drops it at once, so that it is made only once.
-    added = {each.id: each for each in (*_open(chat), *current) if each.id not in stored_ids}
-    for proposal in added.values():
-        uow.proposals.add(proposal)
-    for proposal in (*stored, *added.values()):
-        if proposal.id not in current_ids:
-            proposal.close(ProposalStatus.WITHDRAWN, at=chat.turn.now)
-    conversation.finish_reading()
-
-    if reading is None:
-        return
-    for order_id, line in sorted(reading.handed_over.items()):
-        await propose_hand_over(uow, order_id, message_id=line.id, at=line.at)
-    for order in reading.cancelled:
-        await report_called_off(uow, order)
-    if reading.needs_no_reply and conversation.owner is not Owner.AI:
-        await uow.messages.settle(conversation.id, MessageResolution.NOTHING_TO_ANSWER)
-        await settle_waiting(uow, conversation)
-
-
-def _after(reading: Reading, chat: ChatToRead, stored: Sequence[Proposal]) -> list[Proposal]:
-    """Return the proposals that hold after a reading. A payment outlasts its order."""
-    kept = [
-        _as_kept(proposal, chat, is_read=True)
-        for proposal in _open(chat)
-        if proposal.id not in reading.withdrawn
-    ]
-    proposals = [*kept, *reading.proposals]
-    ids = {proposal.id for proposal in proposals}
-    ended = [proposal for proposal in (*stored, *_open(chat)) if proposal.id not in ids]
-
-    current = []
-    for proposal in proposals:
-        order = next((order for order in ended if proposal.pays(order.id)), None)
-        if order is None:
-            current.append(proposal)
-        else:
-            heir_id = reading.withdrawn.get(order.id)
-            current.append(follow_order(proposal, order, heir_id, proposals, at=chat.turn.now))
-    return current
-
-
-def _as_kept(proposal: Proposal, chat: ChatToRead, *, is_read: bool) -> Proposal:
-    if is_retracted_by_customer(proposal, chat.transcript, is_read=is_read):
-        return called_off(proposal, (), at=chat.turn.now)
-    return proposal
 
 
 async def _report_incomplete(uow: UnitOfWork, chat: ChatToRead, public_url: str) -> None:

@@ -1,14 +1,16 @@
-"""Staff's requests to read chats now, without waiting until they are quiet."""
+"""Requests of staff and programs to read chats before they are due."""
 
 import asyncio
 from dataclasses import dataclass
 from typing import Final
 
+from commerce_agent.application.services.conversations.readings import QUIET_TIME
 from commerce_agent.application.tasks import reading_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.proposals.content import ProposedReply
 from commerce_agent.domain.services.ai_modes import chat_mode, may_model_read
+from commerce_agent.domain.value_objects.ids import ProposalId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -33,6 +35,35 @@ class ReadingRequests:
                 if conversation_id in (None, due_id):
                     await uow.tx.enqueue(reading_task(due_id))
             await uow.commit()
+
+    async def read_when_quiet(
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId | None = None,
+        *,
+        drafts_reply: bool = True,
+    ) -> None:
+        """End the wait for the evening in one chat or all, because somebody looks at proposals."""
+        async with self.uow(tenant_id) as uow:
+            now = await uow.now()
+            waiting = await uow.proposals.chats_to_read(due_after=now + QUIET_TIME)
+        for waiting_id in waiting:
+            if conversation_id not in (None, waiting_id):
+                continue
+            async with self.uow(tenant_id) as uow:
+                conversation = await uow.conversations.find(waiting_id)
+                if conversation is None or conversation.reading_due_at is None:
+                    continue
+                due_at = max(now, min(conversation.last_message_at or now, now) + QUIET_TIME)
+                conversation.await_reading(at=due_at)
+                await uow.tx.enqueue(reading_task(waiting_id, due_at, drafts_reply=drafts_reply))
+                await uow.commit()
+
+    async def renew(self, tenant_id: TenantId, proposal_id: ProposalId) -> None:
+        """Apply `read_when_quiet` to a proposal's chat. Raises `ProposalNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            conversation_id = await uow.proposals.conversation_of(proposal_id)
+        await self.read_when_quiet(tenant_id, conversation_id)
 
     async def reply(self, tenant_id: TenantId, conversation_id: ConversationId) -> str | None:
         """Return the proposed reply, or ``None`` if the chat gets no proposals.

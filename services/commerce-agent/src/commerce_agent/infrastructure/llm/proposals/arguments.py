@@ -100,3 +100,10 @@ class ProposeArguments(ToolArguments):
     ] = []
     reply: Annotated[str, Field(max_length=limits.AGENT_REPLY)] = ""
     needs_no_reply: bool = False
+    personal: Annotated[
+        bool,
+        Field(
+            description="True if all of <chat> is private life, as with family or friends:"
+            " no customer, supplier or courier"
+        ),
+    ] = False

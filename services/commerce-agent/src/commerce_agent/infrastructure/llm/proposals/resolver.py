@@ -94,6 +94,7 @@ class Resolver:
             handed_over=self._handed_over,
             cancelled=self._cancelled,
             is_incomplete=self._is_incomplete,
+            is_personal=arguments.personal and not (arguments.orders or arguments.payments),
         )
 
     @contextmanager

@@ -148,7 +148,8 @@ _FOLLOW_ORDERS = text(
     UNION ALL
     SELECT c.id, c.state, false FROM conversations c
     WHERE c.tenant_id = :tenant AND c.customer_id = :customer
-      AND EXISTS (SELECT FROM proposals WHERE conversation_id = c.id AND {IS_WORK})
+      AND (c.personal_since IS NOT NULL
+           OR EXISTS (SELECT FROM proposals WHERE conversation_id = c.id AND {IS_WORK}))
     """  # noqa: S608 - constants
 )
 """An unpaid order means ``payment``; else the latest order decides. A basket keeps its state."""

@@ -157,11 +157,13 @@ class SqlProposalQueries(SqlQueries):
 
     async def overdue_chats(self, tenant_id: TenantId) -> Mapping[ConversationId, str | None]:
         """Name the customers of the latest chats whose reading has failed or is held up."""
+        is_held_up = conversations.c.reading_due_at < func.platform_now() - _OVERDUE_AFTER
         query = (
             select(conversations.c.id, func.coalesce(customers.c.name, customers.c.phone))
             .join_from(conversations, customers)
             .where(conversations.c.tenant_id == tenant_id, self._visibility.allows(conversations))
-            .where(conversations.c.reading_due_at < func.platform_now() - _OVERDUE_AFTER)
+            .where(conversations.c.reading_due_at.is_not(None))
+            .where(is_held_up | (conversations.c.failed_readings > 0))
             .order_by(conversations.c.reading_due_at.desc())
             .limit(_MAX_OVERDUE)
         )

@@ -74,7 +74,7 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
             raise ProposalNotFound
         return ConversationId(found)
 
-    async def chats_to_read(self) -> Sequence[ConversationId]:
+    async def chats_to_read(self, *, due_after: datetime | None = None) -> Sequence[ConversationId]:
         query = (
             select(conversations.c.id)
             .filter_by(tenant_id=self._tenant_id)
@@ -83,6 +83,8 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
             )
             .order_by(conversations.c.id)
         )
+        if due_after is not None:
+            query = query.where(conversations.c.reading_due_at > due_after)
         return (await self._connection.scalars(query)).all()
 
     async def of_conversation(

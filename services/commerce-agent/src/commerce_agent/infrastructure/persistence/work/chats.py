@@ -14,7 +14,7 @@ from shared.channels.waiting_sql import HAS_WAITING_DEAL, IS_PROMISED_SQL, NEEDS
 # ruff: noqa: S608 - the conditions are built from constants
 
 # The mark of a deal only follows the basket, which `has_deal` reads.
-AWAITS_REPLY: Final = f"""({NEEDS_PERSON_SQL}
+AWAITS_REPLY: Final = f"""({NEEDS_PERSON_SQL} AND personal_since IS NULL
     AND (attention IS DISTINCT FROM ARRAY['{Attention.DEAL_WAITING}']
          OR waiting_since IS NOT NULL AND (owner <> 'ai' OR trouble IS NOT NULL)))"""
 AWAITS_ANSWER: Final = f"({IS_PROMISED_SQL})"

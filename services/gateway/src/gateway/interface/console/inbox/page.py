@@ -219,6 +219,7 @@ class InboxPage:
                 self.tenant_id, customer_id=conversation.customer_id, status=OrderStatus.DRAFT
             )
             values["baskets"] = baskets.data
+            await self.view.readings.read_when_quiet(self.tenant_id, conversation.id)
             values["proposals"] = await load_cards(self.view, conversation.id)
         return values
 

@@ -51,6 +51,7 @@ from gateway.interface.console.orders.shortages import (
 from gateway.interface.console.pricing.fields import parse_positive
 from gateway.interface.console.proposals.cards import load_cards
 from gateway.interface.console.proposals.hand_overs import load_hand_overs
+from gateway.interface.console.proposals.personal_chats import MAX_PERSONAL_CHATS
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.errors import error_message
@@ -96,9 +97,11 @@ async def proposals_page(
     setup: Service[SetupServices],
     cursor: Cursor = None,
 ) -> Response:
+    await view.readings.read_when_quiet(view.tenant_id, drafts_reply=False)
+    personal = await view.personal_chat_queries.list(view.tenant_id, limit=MAX_PERSONAL_CHATS)
     page = await queries.chats_with_work(view.tenant_id, limit=_CHATS_PER_PAGE, cursor=cursor)
     chats = []
-    for conversation_id in () if view.region == "reading" else page.data:
+    for conversation_id in () if view.region in ("reading", "personal") else page.data:
         if cards := await load_cards(view, conversation_id):
             customer = await customers.get(view.tenant_id, cards[0].review.customer_id)
             chats.append((conversation_id, customer, cards))
@@ -106,6 +109,7 @@ async def proposals_page(
         "console/proposals/page.html",
         page=page,
         chats=chats,
+        personal_chats=personal.data,
         hand_overs=await load_hand_overs(view, hand_overs, queries),
         overdue_chats=await queries.overdue_chats(view.tenant_id),
         reading=await queries.reading_state(view.tenant_id),

@@ -13,6 +13,7 @@ from commerce_agent.infrastructure.persistence.work.kinds.chats import (
     CHATS,
     DEALS,
     MODEL_FAILURES,
+    PERSONAL_CHATS,
     PROPOSALS,
 )
 from commerce_agent.infrastructure.persistence.work.kinds.money import (
@@ -57,6 +58,7 @@ __all__ = [
     "MODEL_FAILURES",
     "PARCELS",
     "PAYMENT_QUESTIONS",
+    "PERSONAL_CHATS",
     "PICK_UPS",
     "PROOFS",
     "PROPOSALS",
@@ -75,6 +77,7 @@ KINDS: Final = (
     *(PROOFS, TRANSFERS, PAYMENT_QUESTIONS, REQUESTS),
     *(FAILED_BOOKINGS, TO_PREPARE, PARCELS, PICK_UPS),
     *(RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS, TICKETS),
-    *(PROPOSALS, HAND_OVERS, TODAYS_SALES, LATER_ORDERS, CASH, UNPAID_SALES, KEPT_MONEY),
+    *(PROPOSALS, HAND_OVERS, PERSONAL_CHATS),
+    *(TODAYS_SALES, LATER_ORDERS, CASH, UNPAID_SALES, KEPT_MONEY),
 )
 """In the order of Home."""

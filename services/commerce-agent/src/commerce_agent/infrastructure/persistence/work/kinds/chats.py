@@ -177,3 +177,18 @@ PROPOSALS: Final = WorkKind(
     needs_chats=True,
     keeps_customer_waiting=False,
 )
+
+PERSONAL_CHATS: Final = WorkKind(
+    name="personal_chats",
+    items=_chats("personal_since IS NOT NULL", conversations.c.personal_since, Alerts.NONE),
+    english=Wording("Chats that look personal", "The AI does not read them until you decide."),
+    indonesian=Wording(
+        "Chat yang tampaknya pribadi", "AI tidak membacanya sampai Anda memutuskan."
+    ),
+    icon="lock",
+    item_url="/console/proposals",
+    list_url="/console/proposals",
+    right=Right.MANAGE_ORDERS,
+    needs_chats=True,
+    keeps_customer_waiting=False,
+)

@@ -10,6 +10,7 @@ from pydantic import Field
 
 from commerce_agent.application.services.proposals.acceptance import Acceptance
 from commerce_agent.application.services.proposals.orders import DifferenceKind
+from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.tenants import TenantService
@@ -183,14 +184,20 @@ async def list_proposals(
     caller: CurrentCaller,
     queries: Service[SqlProposalQueries],
     proposals: Service[ProposalService],
+    readings: Service[ReadingRequests],
     status: ProposalStatus = ProposalStatus.OPEN,
     conversation_id: ConversationId | None = None,
     questions: Annotated[bool, Query(description=_QUESTIONS)] = False,
     limit: Limit = 20,
     cursor: Cursor = None,
 ) -> PageOf[ProposalResponse]:
-    """List proposals, oldest first. Also needs the scope `orders:read`."""
+    """List proposals, oldest first. Also needs the scope `orders:read`.
+
+    Listing the open ones starts the readings that wait for the evening, so ask again shortly.
+    """
     caller.require(Scope.ORDERS_READ)
+    if status is ProposalStatus.OPEN:
+        await readings.read_when_quiet(tenant, conversation_id)
     page = await queries.list(
         tenant,
         status=status,
@@ -214,6 +221,7 @@ async def accept_proposal(
     tenant: ChatWriter,
     caller: CurrentCaller,
     proposals: Service[ProposalService],
+    readings: Service[ReadingRequests],
 ) -> ProposalResponse:
     """Place the order, record the payment or send the reply. This also needs that action's scope.
 
@@ -221,6 +229,7 @@ async def accept_proposal(
     `proposal_total_changed`, `possible_duplicate`, `proposal_asks` or `amount_unknown`, and the
     errors of that action.
     """
+    await readings.renew(tenant, proposal_id)
     acceptance = body.build(
         Acceptance,
         actor=caller.name,

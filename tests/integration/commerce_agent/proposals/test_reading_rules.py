@@ -1,0 +1,159 @@
+"""Which assisted chats a model reads, when, and how often."""
+
+import time
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from gateway.application.services.conversations.personal_chats import PersonalChats
+from shared.messaging.port import Queue, Task
+from tests.support.commerce.agent import gateways as gateways
+from tests.support.commerce.agent import open_shop as open_shop
+from tests.support.commerce.agent import provider as provider
+from tests.support.commerce.own_number.readings import chat as chat
+from tests.support.commerce.own_number.readings import proposes
+
+HOUR = 3600
+SALE = ("es kopi aren 2", "> siap")
+FAMILY = ("nak, ibu sakit", "> besok aku pulang")
+ORDER = {
+    "messages": [1, 2],
+    "items": [{"product": "Es Kopi Susu Gula Aren Regular", "quantity": 2}],
+}
+PROSE = ["Baik, sudah saya catat."] * 5
+
+
+async def at_nine(chat):
+    """Go to 09:00 in Jakarta."""
+    now = datetime.now(UTC)
+    await chat.wait((now.replace(hour=2, minute=0) + timedelta(days=1) - now).total_seconds())
+
+
+async def calls_after(chat, seconds, *answers):
+    """Let time pass while nobody looks, and count the model's calls of all kinds."""
+    before = len(chat.model.calls) + len(chat.model.checks)
+    await chat.wait(seconds)
+    due = "kind = 'conversation.reading' AND available_at <= platform_now()"
+    if await chat.env.count("queue_messages", due):
+        chat.model.script(*answers)
+        await chat.env.do(await chat.env.claim("conversation.reading"))
+    return len(chat.model.calls) + len(chat.model.checks) - before
+
+
+async def is_paused(chat):
+    return (await chat.env.conversation())["personal_since"] is not None
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    "texts", [["pinjaman cepat"], ["> PIN-nya 4821"], ["halo", "> Selamat datang"]]
+)
+async def test_a_one_sided_chat_reaches_no_model(chat, texts):
+    await chat.env.db.execute("UPDATE channels SET auto_reply_texts = $1", ["Selamat datang"])
+    await chat.says(*texts)
+    await chat.read(proposes())
+
+    assert len(chat.model.calls) == 0
+    assert not await chat.is_outdated()
+
+
+async def test_her_reaction_is_her_side(chat):
+    await chat.says("kopi 2")
+    await chat.deliver(chat.env.hooks.reaction(await chat.native_id("kopi 2"), "👍", from_me=True))
+    await chat.read(proposes())
+
+    assert len(chat.model.calls) == 1
+
+
+async def test_one_call_before_the_evening_alert_covers_a_day(chat):
+    await at_nine(chat)
+    for text in (*SALE, "bisa diantar?", "> bisa", "jam berapa?"):
+        await chat.says(text)
+        assert await calls_after(chat, 2 * HOUR) == 0
+
+    assert await calls_after(chat, 52 * 60, proposes(orders=[ORDER], reply="Segera, Kak.")) == 1
+    assert [each.content.kind for each in await chat.proposals()] == ["order"]
+
+
+async def test_a_closing_message_is_read_before_it_is_overdue(chat):
+    await at_nine(chat)
+    await chat.says(*SALE, "ok")
+
+    assert await calls_after(chat, 45 * 60) == 0
+    assert await calls_after(chat, 10 * 60, proposes(needs_no_reply=True)) == 1
+    assert (await chat.env.conversation())["waiting_since"] is None
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("mode", ["assist", "answer"])
+async def test_a_personal_chat_reaches_the_model_once(chat, mode):
+    await chat.says(*FAMILY)
+    await chat.read(proposes(personal=True))
+    await chat.env.db.execute("UPDATE channels SET ai_mode = $1", mode)
+    await chat.wait(HOUR)
+    await chat.says("sudah makan?")
+
+    assert await calls_after(chat, 25 * HOUR, proposes()) == 0
+    assert (await chat.env.conversation())["owner"] == "paused"
+
+
+async def test_a_chat_that_may_be_read_is_caught_up_and_not_paused_again(chat):
+    await chat.says(*FAMILY)
+    await chat.read(proposes(personal=True))
+    await chat.says(*SALE)
+    await chat.wait(12 * 24 * HOUR)
+    await chat.says("sehat nak?")
+    personal = PersonalChats(lambda _: chat.uow(), contacts=None)
+    await personal.allow_reading(chat.env.tenant, await chat.env.conversation_id())
+
+    assert await calls_after(chat, 1, proposes(personal=True)) == 1
+    assert SALE[0] in chat.model.calls[-1][1].text
+    assert not await is_paused(chat)
+
+
+async def test_a_chat_with_an_open_card_is_not_paused(chat):
+    await chat.says(*SALE)
+    await chat.read(proposes(orders=[ORDER], personal=True))
+    await chat.says(*FAMILY)
+    await chat.read(proposes(personal=True))
+
+    assert not await is_paused(chat)
+
+
+async def garble_every_retry(chat):
+    await chat.says(*SALE)
+    await chat.read(*PROSE)
+    assert [await calls_after(chat, 4 * HOUR, *PROSE) for _ in range(4)] == [5, 5, 5, 0]
+    assert await chat.is_outdated()
+    assert await chat.env.count("tickets", "subject ~ 'could not read a chat'")
+
+
+async def read_another_chat(chat):
+    for is_hers in (False, True):
+        await chat.wait(20)
+        sent_at = time.time() + chat.ahead
+        await chat.deliver(
+            chat.env.hooks.message("halo", chat="6281100000077@c.us", from_me=is_hers, at=sent_at)
+        )
+    await chat.read(proposes())
+
+
+async def test_a_chat_that_fails_with_a_working_model_is_given_up(chat):
+    await garble_every_retry(chat)
+
+    for calls in (5, 0):
+        await read_another_chat(chat)
+        assert await calls_after(chat, 1, *PROSE) == calls
+
+
+async def test_another_model_reads_a_garbled_chat_even_after_days(chat):
+    await garble_every_retry(chat)
+    await chat.wait(10 * 24 * HOUR)
+    async with chat.uow() as uow:
+        await uow.tx.enqueue(Task(queue=Queue.CRM_TASKS, kind="model.check", key="chat"))
+        await uow.commit()
+    await chat.env.db.execute("UPDATE model_health SET model = 'the-one-before'")
+    await chat.env.do(await chat.env.claim("model.check"))
+
+    assert await calls_after(chat, 1, proposes(orders=[ORDER])) == 1
+    assert len(await chat.proposals()) == 1

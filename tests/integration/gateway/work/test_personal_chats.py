@@ -1,0 +1,94 @@
+"""Staff and programs decide the chats that look personal, and start the readings that wait."""
+
+import pytest
+import pytest_asyncio
+
+from commerce_agent.application.services.conversations.assisted_chats import may_reach_model
+from tests.support.commerce.own_number.cards import sale as sale
+from tests.support.gateway.console import console_member
+from tests.support.gateway.console import owner as owner
+
+
+async def set_chat(sale, changes):
+    await sale.work.db.execute(f"UPDATE conversations SET {changes} WHERE id = $1", sale.chat.id)
+
+
+async def is_readable(sale, *, is_asked=False):
+    async with sale.work.uow(sale.work.shop.id) as uow:
+        return await may_reach_model(
+            uow, await uow.conversations.get(sale.chat.id), is_asked=is_asked
+        )
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def assisted(sale):
+    await sale.work.db.execute(
+        "UPDATE channels SET ai_mode = 'assist' WHERE tenant_id = $1", sale.work.shop.id
+    )
+    await set_chat(sale, "is_assisted = true, owner = 'paused', waiting_since = now()")
+    return sale
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def paused(assisted):
+    await set_chat(assisted, "personal_since = now() - interval '1 hour', last_message_at = now()")
+    return assisted
+
+
+async def decide(sale, action, member=None):
+    return await sale.tap("personal", action, member, chats=[str(sale.chat.id)])
+
+
+async def test_an_open_order_stands_for_both_sides(assisted):
+    assert not await is_readable(assisted)
+    await assisted.by_hand()
+    assert await is_readable(assisted)
+
+
+@pytest.mark.quick
+async def test_a_paused_chat_is_listed_and_waits_for_no_reply(paused, home):
+    assert await home() == {"Chats that look personal": 1}
+    assert "Has new messages" in await paused.page()
+    assert not await is_readable(paused, is_asked=True)
+
+    assert await decide(paused, "read") == "done"
+    assert await is_readable(paused, is_asked=True)
+    assert "Are these chats personal?" not in await paused.page()
+
+
+async def test_only_an_admin_makes_them_private_which_erases_them(paused, shop):
+    _, agent = await console_member(paused.work.db, shop, "agent")
+    assert await decide(paused, "private", agent) != "done"
+
+    assert [await decide(paused, "private") for _ in range(2)] == ["done", "done"]
+    assert await paused.stored("messages", "id") == []
+    assert "private" in await paused.stored("customers", "ai_mode")
+
+
+async def test_an_order_ends_the_pause_and_a_stale_tap_erases_nothing(paused):
+    await paused.by_hand()
+    await decide(paused, "private")
+    await paused.run_tasks()
+
+    assert await paused.stored("conversations", "personal_since") == [None]
+    assert await paused.stored("messages", "id")
+
+
+@pytest.mark.parametrize("action", ["allow-reading", "make-private"])
+async def test_a_program_decides_without_erasing(paused, work, action):
+    [chat] = (await work.must("GET", "/personal-chats"))["data"]
+    await work.must("POST", f"/personal-chats/{chat['conversation_id']}/{action}", {})
+
+    assert (await work.must("GET", "/personal-chats"))["data"] == []
+    assert await paused.stored("messages", "id")
+
+
+@pytest.mark.parametrize("is_program", [True, False])
+async def test_looking_at_proposals_starts_a_waiting_reading(assisted, work, is_program):
+    await set_chat(
+        assisted, "reading_due_at = now() + '5 hours', last_message_at = now() + '-1 hour'"
+    )
+    await (work.must("GET", "/proposals") if is_program else assisted.page())
+
+    tasks = await assisted.stored("queue_messages", "kind, available_at <= platform_now()")
+    assert ("conversation.reading", True) in tasks
