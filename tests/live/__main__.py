@@ -84,6 +84,9 @@ class LiveRun:
             return
         causes = self.redact.explain(call.excinfo.value) if call.excinfo else []
         result = "FAILED" if causes else "passed"
+        if call.excinfo and call.excinfo.errisinstance(pytest.skip.Exception):
+            result = "untried"
+            causes = [self.redact(call.excinfo.value.msg)]
         details = [v for k, v in item.callspec.params.items() if k != "account"]
         check = item.originalname.removeprefix("test_").replace("_", " ")
         check += f" ({', '.join(details)})" if details else ""

@@ -7,30 +7,16 @@ from datetime import timedelta
 import pytest
 
 from shared.kernel.clock import utc_now
-from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
 from shared.waha.errors import WahaUnauthorized
 from shared.waha.identity import native_of
 from shared.waha.send import WahaSender
 from tests.support.images import qr_file
+from tests.support.live.waha import client as client
+from tests.support.live.waha import http as http
 
 pytestmark = pytest.mark.parametrize("account", ["waha"], indirect=True)
 TEXT = "AI Platform: make test-live"
-
-
-@pytest.fixture
-async def http(account):
-    headers = {"x-api-key": account.key}
-    timeout = timedelta(seconds=30)
-    async with open_client(
-        account.hosts, timeout=timeout, base_url=account.url, headers=headers
-    ) as client:
-        yield client
-
-
-@pytest.fixture
-def client(http, account):
-    return WahaClient(http, account.session)
 
 
 @pytest.fixture

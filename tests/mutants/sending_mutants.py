@@ -272,4 +272,16 @@ SENDING = (
         tests=(f"{BROADCASTS}::test_stop_cancels_a_queued_message_and_skips_a_waiting_one",),
         says='assert await shop.claim_send(queued["id"]) == "cancelled"',
     ),
+    Mutant(
+        name="online-without-duty",
+        breaks="a crash during the nightly presence leaves the owner's phone without notifications",
+        file="services/commerce-agent/src/commerce_agent/domain/entities/channels/channel.py",
+        old="self.online_since = at",
+        new="self.online_since = None",
+        tests=(
+            "tests/integration/commerce_agent/inbound/test_staying_linked.py"
+            "::test_after_a_crash_the_next_check_goes_offline",
+        ),
+        says="her phone stays silent",
+    ),
 )

@@ -92,6 +92,10 @@ async def tick_sister(page):
     assert await page_problems(page) == []
     await page.get_by_role("searchbox").fill("")
     await expect(boxes).to_have_count(100)
+    await tap(page, "Ketik nomor pribadi")
+    await page.get_by_label("Nomor HP").fill("0857 1111 2222")
+    await page.get_by_label("Nomor HP").press("Enter")
+    await page.get_by_text("Sudah pribadi: +6285711112222").wait_for()
     await tap(page, "Jadikan pribadi (1)")
     await page.get_by_text("Kontak pribadi disimpan").wait_for()
 
@@ -161,6 +165,6 @@ async def test_she_sells_from_her_phone_and_records_it_in_one_tap(
         prompts = str([request.body for request in llm.requests])
         assert (OFFER in prompts, SECRET in prompts) == (True, False)
         assert SECRET not in str([each["body"] for each in await db.fetch("TABLE inbox_events")])
-        for table, count in (("customers", 2), ("messages", 5), ("sends", 0)):
+        for table, count in (("customers", 3), ("messages", 5), ("sends", 0)):
             assert await db.fetchval(f"SELECT count(*) FROM {table}") == count
     assert [path for path in waha.paths() if path.startswith(("send", "startTyping"))] == []

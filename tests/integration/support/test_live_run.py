@@ -14,6 +14,7 @@ from tests.support.fakes.fake_waha import Status
 from tests.support.live.accounts import MODELS, PROVIDERS
 from tests.support.live.fakes import RECIPIENT, fake_of
 from tests.support.live.redaction import ROOT
+from tests.support.live.waha import LIST, PERSONAL
 
 
 class Machine:
@@ -62,6 +63,7 @@ async def test_every_provider_passes_and_nothing_stays_open(machine):
 
     report = machine.report.read_text()
     assert (status, "skipped" in report, "FAILED" in report) == (0, False, False), output
+    assert "untried" not in report
     assert report in output
     assert report.startswith(f"AI Platform {VERSION}, commit ")
     assert "midtrans (a local fake)\n  passed  a page is opened and not paid yet (snap)" in report
@@ -99,6 +101,21 @@ async def test_failures_are_reported_with_their_cause_and_without_secrets(machin
     assert [order["status"] for order in biteship.orders.values()] == ["cancelled"]
     assert "LIVE_META_NUMBER_ID is not Meta's test number" in output
     assert meta.calls == meta.made("GET", "/phone_numbers")
+
+
+async def test_a_phones_report_tells_untried_from_failed_and_quotes_no_chat(machine):
+    [waha] = await machine.start("waha")
+    session = waha.sessions["default"]
+    del waha.history[session.me_lid]
+    del waha.history[LIST][0]["_data"]["Info"]["BroadcastRecipients"]
+    waha.fault("/presence", Status(500, done=True))
+
+    status, output = await machine.test_live("waha")
+
+    assert (status, session.presence) == (1, "offline")
+    assert "untried  the own chat is recognised\n          write a note to yourself" in output
+    assert "FAILED  a broadcast list names its recipients" in output
+    assert [each for each in (PERSONAL, RECIPIENT[1:], "@lid") if each in output] == []
 
 
 async def test_a_production_key_stops_the_run_before_any_request(machine):

@@ -12,6 +12,7 @@ from tests.support.fakes.fake_waha import API_KEY, FakeWaha
 from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 from tests.support.fakes.model_services import SERVICES, serving, url_of
 from tests.support.live.accounts import variable
+from tests.support.live.waha import use_phone
 from tests.support.llm.providers import KEY
 
 RECIPIENT = "+6281230000001"
@@ -31,6 +32,7 @@ def _fake(name):
     if name == "waha":
         waha = FakeWaha(engine="GOWS")
         waha.unknown_sessions.add("no-such-session")
+        use_phone(waha)
         return waha, {"KEY": API_KEY, "SESSION": "default", "TO": RECIPIENT}
     if name == "meta":
         meta = FakeMetaTemplates()

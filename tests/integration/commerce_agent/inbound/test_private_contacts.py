@@ -83,6 +83,13 @@ async def test_nothing_of_a_private_chat_is_kept(waha_env):
     assert "messages" in await tables_with(chat_env.db, "ada kopi")
 
 
+async def test_a_typed_number_stays_private_under_a_bare_hidden_address(waha_env):
+    await make_private(waha_env.chat_env)
+    waha_env.waha.lids[HIDDEN] = CUSTOMER
+    await receive(waha_env.chat_env, HOOKS.message(SECRET, chat=HIDDEN))
+    assert await tables_with(waha_env.chat_env.db, SECRET) == []
+
+
 async def test_it_holds_on_another_number(chat_env):
     await make_private(chat_env)
     other = await rows.a_channel(chat_env.db, chat_env.tenant, name="Kedua", session="kedua")
