@@ -78,6 +78,7 @@ tenants = Table(
     Column("cost_rates", JSONB, nullable=False, server_default=text("'{}'")),
     Column("two_factor_required", Boolean, nullable=False, server_default=text("false")),
     Column("checking_off", Boolean, nullable=False, server_default=text("false")),
+    Column("forgets_quiet_chats", Boolean),
     Column("proposals_off", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("books_since"),  # when the shop was upgraded from 0.3; see order_facts.py
     timestamp_column("net_sales_since"),  # when it was upgraded from 0.4; see return_facts.py

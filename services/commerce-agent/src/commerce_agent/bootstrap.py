@@ -91,6 +91,7 @@ from commerce_agent.application.tasks import (
     EARLIER_TASK,
     FEED_LINES_TASK,
     FEED_POLL_TASK,
+    FORGET_TASK,
     INDEX_IMAGES_TASK,
     MODEL_CHECK_TASK,
     NUMBER_CHECK_TASK,
@@ -119,6 +120,7 @@ from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalo
 from commerce_agent.infrastructure.persistence.channels.history import SqlRestoreGap
 from commerce_agent.infrastructure.persistence.conversations.locations import SqlLocationFinder
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
+from commerce_agent.infrastructure.persistence.conversations.quiet_chats import QuietChatEraser
 from commerce_agent.infrastructure.persistence.conversations.speech_hints import load_speech_hints
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.knowledge.search import (
@@ -342,6 +344,8 @@ def assemble(
     routes[MODEL_CHECK_TASK] = Route(handle=model_check.handle, is_background=True)
     routes |= _bank_feed_routes(settings, database, uow, keys, bank_lines)
     routes |= spare_routes(LostSaleReview(database, reasons), ai_tests, join)
+    forgetting = QuietChatEraser(database, announcements)
+    routes[FORGET_TASK] = Route(handle=forgetting.handle, is_background=True, max_at_once=1)
     routes[EARLIER_TASK] = Route(handle=EarlierMessageLoader(uow, servers, announcements).handle)
     routes |= _channel_routes(settings, uow, keys, servers)
     routes |= task_routes(

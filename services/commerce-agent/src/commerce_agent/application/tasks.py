@@ -69,6 +69,13 @@ def list_reading_task(run_id: UUID) -> Task:
     return Task(queue=Queue.CRM_TASKS, kind=LIST_READING_TASK, key=str(run_id))
 
 
+FORGET_TASK: Final = "conversation.forget"
+
+
+def forget_task(conversation_id: ConversationId) -> Task:
+    return Task(queue=Queue.CRM_TASKS, kind=FORGET_TASK, key=str(conversation_id), priority=-1)
+
+
 REVIEW_TASK: Final = "conversation.review"
 
 

@@ -88,6 +88,7 @@ async def rina(http, links):
 @pytest.mark.quick
 async def test_a_shop_that_is_made_here_rounds_its_deposits(rina):
     assert (await rina.rest("/deposit-settings"))["round_to"] == 1000
+    assert await rina.rest("/chat-retention") == {"forgets_quiet_chats": True}
 
 
 async def test_a_link_makes_one_shop_however_many_use_it_at_once(http, links, gateway_db):

@@ -249,6 +249,13 @@ class TenantService:
             tenant.switch_proposals(is_on=is_on, at=self.now())
             await uow.commit()
 
+    async def switch_forgetting(self, tenant_id: TenantId, *, is_on: bool) -> None:
+        """Start or stop forgetting quiet chats. Either answer ends the offer on Home."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.switch_forgetting(is_on=is_on, at=self.now())
+            await uow.commit()
+
     async def suspend(self, tenant_id: TenantId) -> Tenant:
         """Suspend a shop. Nothing is deleted."""
         async with self.uow(tenant_id) as uow:

@@ -121,6 +121,8 @@ class Customer(Aggregate):
     opted_out: bool = False
     blocked: bool = False
     """Blocked by staff: messages are stored but not answered."""
+    is_from_chat: bool = False
+    """True if a message made this record, and staff have neither edited nor imported it."""
     total_orders: int = 0
     """Number of paid orders that were not refunded. Updated together with the orders."""
     total_spent: int = 0
@@ -201,6 +203,7 @@ class Customer(Aggregate):
             id=CustomerId(new_id()),
             tenant_id=tenant_id,
             name=tidy_line(push_name) or None,
+            is_from_chat=True,
             phone=phone,
         )
         for address in addresses:
@@ -284,6 +287,10 @@ class Customer(Aggregate):
         if changes:
             self._record(CustomerUpdated(**self._event_fields(at), fields=tuple(changes)))
         return tuple(changes)
+
+    def mark_entered(self) -> None:
+        """Record that staff entered this profile, so that it stays when its chat is forgotten."""
+        self.is_from_chat = False
 
     def set_push_name(self, push_name: str, *, at: datetime) -> None:
         """Use the WhatsApp profile name if the customer has no name yet."""
@@ -408,6 +415,7 @@ class Customer(Aggregate):
         self.note = self.note or duplicate.note
         self.opted_out = self.opted_out or duplicate.opted_out
         self.blocked = self.blocked or duplicate.blocked
+        self.is_from_chat = self.is_from_chat and duplicate.is_from_chat
         self._merge_marketing_consent(duplicate)
 
     def start_with(

@@ -185,6 +185,8 @@ class Tenant(Aggregate):
     """Set while the AI is paused for the whole shop."""
     ai_paused_by: str | None = None
     proposals_off: bool = False
+    forgets_quiet_chats: bool | None = None
+    """``None`` until the owner has answered, which counts as off."""
     agent_rights: frozenset[Right] = frozenset()
     """What members with the role ``agent`` may do beyond their daily work."""
     delivery: DeliveryRules = field(default_factory=DeliveryRules)
@@ -214,6 +216,7 @@ class Tenant(Aggregate):
         language: str = "id",
         profile: ShopProfile | None = None,
         llm_config_name: str = "offline",
+        forgets_quiet_chats: bool | None = None,
     ) -> "Tenant":
         """Create a tenant. The caller generates the id because the key is wrapped for it.
 
@@ -229,6 +232,7 @@ class Tenant(Aggregate):
             timezone=_timezone(timezone),
             language=Language.of(language),
             profile=profile or ShopProfile(),
+            forgets_quiet_chats=forgets_quiet_chats,
             llm_config_name=line(
                 llm_config_name, field="llm_config_name", longest=limits.CONFIG_NAME
             ),
@@ -287,6 +291,12 @@ class Tenant(Aggregate):
         if self.proposals_off == is_on:
             self.proposals_off = not is_on
             fields = ("proposals_off",)
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
+
+    def switch_forgetting(self, *, is_on: bool, at: datetime) -> None:
+        if self.forgets_quiet_chats is not is_on:
+            self.forgets_quiet_chats = is_on
+            fields = ("forgets_quiet_chats",)
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
 
     def set_tax(self, rule: TaxRule, *, at: datetime) -> None:

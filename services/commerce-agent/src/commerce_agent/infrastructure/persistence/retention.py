@@ -100,7 +100,16 @@ _PROPOSALS: Final = Removal(
             AND o.status = 'open' AND o.kind <> 'reply')
     """,
     age="decided_at",
-    remove="DELETE FROM proposals WHERE tenant_id = :tenant AND id = ANY(:ids)",
+    # a chat that has led to a proposal is never forgotten
+    remove="""
+        WITH deleted AS (
+            DELETE FROM proposals WHERE tenant_id = :tenant AND id = ANY(:ids)
+            RETURNING conversation_id, kind
+        )
+        UPDATE conversations SET forget_check_at = NULL
+        WHERE tenant_id = :tenant AND forget_check_at IS NOT NULL
+          AND id = ANY(ARRAY(SELECT conversation_id FROM deleted WHERE kind <> 'reply'))
+    """,
 )
 
 _DELIVERY_WORK: Final = """

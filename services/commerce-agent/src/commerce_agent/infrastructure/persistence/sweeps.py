@@ -21,6 +21,7 @@ from commerce_agent.application.tasks import (
     due_follow_up_task,
     expiry_task,
     feed_poll_task,
+    forget_task,
     index_images_task,
     model_check_task,
     number_check_task,
@@ -163,10 +164,17 @@ _CONVERSATION_TIMERS = text(
 )
 _QUIET_CONVERSATIONS = text(
     f"""
-    SELECT c.tenant_id, c.id FROM conversations c
-    WHERE ({IS_UNREVIEWED_SQL}) AND c.last_message_at < platform_now() - CAST(:quiet AS interval)
-      AND {_has_no_task("c", "'conversation.review'")}
-    ORDER BY c.last_message_at LIMIT :most
+    (SELECT c.tenant_id, c.id, true AS is_review FROM conversations c
+     WHERE ({IS_UNREVIEWED_SQL}) AND c.last_message_at < platform_now() - CAST(:quiet AS interval)
+       AND {_has_no_task("c", "'conversation.review'")}
+     ORDER BY c.last_message_at LIMIT :most)
+    UNION ALL
+    (SELECT t.id, due.id, false FROM tenants t, LATERAL (
+         SELECT c.id FROM conversations c
+         WHERE c.tenant_id = t.id AND c.is_assisted AND c.forget_check_at <= (SELECT platform_now())
+           AND {_has_no_task("c", "'conversation.forget'")}
+         ORDER BY c.forget_check_at LIMIT :most) due
+     WHERE t.forgets_quiet_chats AND t.status = 'active' LIMIT :most)
     """
 ).bindparams(quiet=QUIET_TIME)
 _DUE_FOLLOW_UPS = text(
@@ -322,8 +330,11 @@ class SqlSweeper:
         return await self._enqueue_found(_DUE_FOLLOW_UPS, lambda row: due_follow_up_task(row.id))
 
     async def review_quiet_chats(self) -> int:
-        """Enqueue a check for a lost sale in every conversation that has gone quiet."""
-        return await self._enqueue_found(_QUIET_CONVERSATIONS, lambda row: review_task(row.id))
+        """Enqueue the checks of quiet chats: for a lost sale, and later whether to forget them."""
+        return await self._enqueue_found(
+            _QUIET_CONVERSATIONS,
+            lambda row: review_task(row.id) if row.is_review else forget_task(row.id),
+        )
 
     async def check_models(self) -> int:
         """Enqueue a check of every shop's model that is due for one, or has never had one."""

@@ -49,6 +49,7 @@ customers = Table(
     Column("note", Text),
     Column("opted_out", Boolean, nullable=False, server_default=text("false")),
     Column("blocked", Boolean, nullable=False, server_default=text("false")),
+    Column("is_from_chat", Boolean, nullable=False, server_default=text("false")),
     Column("total_orders", Integer, nullable=False, server_default="0"),
     Column("total_spent", BigInteger, nullable=False, server_default="0"),
     Column("marketing_consent_source", Text),
@@ -124,6 +125,11 @@ conversations = Table(
     timestamp_column("last_message_at"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
+    Column(  # null if it is never forgotten
+        "forget_check_at",
+        DateTime(timezone=True),
+        server_default=text("(platform_now() + '30 days'::interval)"),
+    ),
     timestamp_column("objects_until"),
     Column("status", Text, nullable=False, server_default="open"),
     Column("priority", Text, nullable=False, server_default="none"),
@@ -184,6 +190,7 @@ conversations = Table(
         "first_unanswered_at",
         postgresql_where=text("owner = 'ai' and first_unanswered_at is not null"),
     ),
+    retention_index("conversations", "forget_check_at", "is_assisted"),
     Index("ix_conversations_next", "next_at", postgresql_where=text("next_at is not null")),
     Index(
         "ix_conversations_unreviewed", "last_message_at", postgresql_where=text(IS_UNREVIEWED_SQL)

@@ -8,6 +8,7 @@ from commerce_agent.application.queries.conversation_queries import MAX_COUNT
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.orders.pages import owed_in_total
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.setup.quiet_chats import offers_forgetting
 from gateway.interface.console.shop_status import work_of
 from gateway.interface.console.view import CurrentView, View
 from shared.health.checks import is_disconnected, is_linked
@@ -52,6 +53,7 @@ async def _attention(view: View) -> dict[str, Any]:
             each for each in numbers if not (each.ai_mode or each.mode_offer_dismissed)
         ],
         "without_auto_replies": [each for each in channels.data if each.awaits_auto_replies],
+        "offers_forgetting": await offers_forgetting(view, [each.ai_mode for each in changeable]),
         "recovery_key": await view.recovery_key.is_open(view.session.session),
     }
 

@@ -30,6 +30,7 @@ from gateway.interface.controllers.crm.conversations import (
     participant_controller,
     personal_chat_controller,
     proposal_controller,
+    retention_controller,
 )
 from gateway.interface.controllers.crm.delivery import rates_controller, rules_controller
 from gateway.interface.controllers.crm.jobs import breaker_controller, dead_letter_controller
@@ -131,6 +132,7 @@ CRM_ROUTERS = tuple(
         follow_up_controller,
         proposal_controller,
         personal_chat_controller,
+        retention_controller,
         label_controller,
         quick_reply_controller,
         knowledge_controller,

@@ -188,4 +188,4 @@ removed_job_usage = Table(
     Column("tokens", BigInteger, nullable=False),
     Column("cost_nanos", BigInteger, nullable=False),
 )
-"""The usage of the jobs that retention has removed, so that the audit can still check the total."""
+"""The usage of removed jobs and forgotten chats, so that the audit can still check the total."""

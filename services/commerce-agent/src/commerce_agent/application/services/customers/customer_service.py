@@ -97,6 +97,8 @@ class CustomerService:
             changed = customer.change_profile(
                 name=name, phone=phone, address=address, language=language, note=note, at=at
             )
+            if changed:
+                customer.mark_entered()
             if "phone" in changed:
                 if customer.is_private:
                     raise PrivateNumberFixed

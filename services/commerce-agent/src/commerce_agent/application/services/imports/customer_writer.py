@@ -69,6 +69,7 @@ class CustomerWriter:
             uow.customers.add(customer)
             self._apply_opt_out(customer, values)
             return RowOutcome.CREATED
+        customer.mark_entered()
         has_changed = bool(customer.change_profile(at=self.at, **profile))
         return (
             RowOutcome.UPDATED

@@ -437,7 +437,15 @@ def _columns(conversation: Conversation) -> dict[str, Any]:
     return to_row(
         conversation,
         conversations,
-        but=("channel_id", "lease_owner", "lease_until", "lease_epoch", "handles", "created_at"),
+        but=(
+            "channel_id",
+            "lease_owner",
+            "lease_until",
+            "lease_epoch",
+            "handles",
+            "created_at",
+            "forget_check_at",
+        ),
         owner=conversation.owner.value,
         state=conversation.state.value,
         handover=None if handover is None else asdict(handover),

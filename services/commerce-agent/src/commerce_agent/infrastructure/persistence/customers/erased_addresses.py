@@ -27,13 +27,20 @@ erased_addresses = Table(
 
 
 async def record_erasure(
-    connection: AsyncConnection, tenant: TenantId, addresses: Sequence[str]
+    connection: AsyncConnection,
+    tenant: TenantId,
+    addresses: Sequence[str],
+    *,
+    until: datetime | None = None,
 ) -> None:
+    """Record that the messages up to a time are erased, by default up to now."""
+    erased_at = until or func.platform_now()
+    latest = func.greatest(erased_addresses.c.erased_at, erased_at)
     for checksum in sorted(_checksums(addresses)):
         await connection.execute(
             insert(erased_addresses)
-            .values(tenant_id=tenant, checksum=checksum)
-            .on_conflict_do_update("pk_erased_addresses", set_={"erased_at": func.platform_now()})
+            .values(tenant_id=tenant, checksum=checksum, erased_at=erased_at)
+            .on_conflict_do_update("pk_erased_addresses", set_={"erased_at": latest})
         )
 
 

@@ -1,11 +1,15 @@
 """Erase a customer's personal data, while anonymised orders remain for accounting."""
 
 from collections.abc import Sequence
+from datetime import datetime
 from typing import Final
 
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
+from commerce_agent.application.tasks import FORGET_TASK
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
 from commerce_agent.infrastructure.persistence.customers.erased_addresses import record_erasure
@@ -16,6 +20,7 @@ from shared.jobs import ERASED_TEXT, STAFF_ASSISTANT_TEMPLATE
 from shared.kernel.ids import ConversationId, TenantId
 from shared.media.kinds import is_private
 from shared.persistence.metadata import sql_list
+from shared.persistence.tables import ACTIVITY
 
 HAS_OPEN_ORDER_SQL: Final = f"""
     EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer
@@ -169,43 +174,55 @@ _IS_THEIR_TASK: Final = f"""
              SELECT id FROM orders WHERE tenant_id = :tenant AND customer_id = :customer)) subject
          WHERE strpos(payload->>'text', CAST(subject AS text)) > 0))
 """  # noqa: S608 - constants
-_DELETE_ROWS: Final = tuple(
-    f"DELETE FROM {table} WHERE tenant_id = :tenant AND {which}"  # noqa: S608 - our own names
-    for table, which in (
-        (
-            "turn_steps",
-            "turn_id IN (SELECT id FROM turns WHERE tenant_id = :tenant"
-            " AND conversation_id = ANY(:conversations))",
-        ),
-        (
-            "payment_proofs",
-            "order_id IN (SELECT id FROM orders WHERE tenant_id = :tenant"
-            " AND customer_id = :customer)",
-        ),
-        ("unmatched_proofs", "customer_id = :customer"),
-        ("queue_messages", _IS_THEIR_TASK),
-        ("dead_letters", _IS_THEIR_TASK),
-        (
-            "early_events",
-            "EXISTS (SELECT FROM jsonb_object_keys(body) chat"
-            " WHERE split_part(chat, '@', 1) = ANY(:numbers))",
-        ),
-        ("turns", _IN_CONVERSATIONS),
-        ("notes", _IN_CONVERSATIONS),
-        ("drafts", _IN_CONVERSATIONS),
-        ("participants", _IN_CONVERSATIONS),
-        ("conversation_labels", _IN_CONVERSATIONS),
-        ("messages", _IN_CONVERSATIONS),
-        ("sends", _IN_CONVERSATIONS),
-        ("conversations", "id = ANY(:conversations)"),
-        ("import_runs", "kind = 'customers'"),  # any uploaded contact list may name them
-        ("simulator_messages", "split_part(address, '@', 1) = ANY(:numbers)"),
-        ("simulator_customers", "split_part(address, '@', 1) = ANY(:numbers)"),
-        ("price_list_customers", "customer_id = :customer"),
-        ("voucher_misses", "customer_id = :customer"),
-        ("broadcast_recipients", "customer_id = :customer"),
-        ("customer_aliases", "customer_id = :customer"),
-    )
+
+
+def _deletions(*rows: tuple[str, str]) -> list[str]:
+    return [
+        f"DELETE FROM {table} WHERE tenant_id = :tenant AND {which}"  # noqa: S608 - our own names
+        for table, which in rows
+    ]
+
+
+_DELETE_CHAT_ROWS: Final = _deletions(
+    (
+        "turn_steps",
+        "turn_id IN (SELECT id FROM turns WHERE tenant_id = :tenant"
+        " AND conversation_id = ANY(:conversations))",
+    ),
+    (
+        "payment_proofs",
+        "order_id IN (SELECT id FROM orders WHERE tenant_id = :tenant AND customer_id = :customer)",
+    ),
+    ("unmatched_proofs", "customer_id = :customer"),
+    (
+        "queue_messages",
+        f"{_IS_THEIR_TASK} AND kind <> '{FORGET_TASK}'",
+    ),  # which may be running this
+    ("dead_letters", _IS_THEIR_TASK),
+    ("turns", _IN_CONVERSATIONS),
+    ("notes", _IN_CONVERSATIONS),
+    ("drafts", _IN_CONVERSATIONS),
+    ("participants", _IN_CONVERSATIONS),
+    ("conversation_labels", _IN_CONVERSATIONS),
+    ("messages", _IN_CONVERSATIONS),
+    ("sends", _IN_CONVERSATIONS),
+    ("conversations", "id = ANY(:conversations)"),
+)
+_DELETE_MENTIONS: Final = _deletions(
+    (
+        "early_events",
+        "EXISTS (SELECT FROM jsonb_object_keys(body) chat"
+        " WHERE split_part(chat, '@', 1) = ANY(:numbers))",
+    ),
+    ("import_runs", "kind = 'customers'"),  # any uploaded contact list may name them
+    ("simulator_messages", "split_part(address, '@', 1) = ANY(:numbers)"),
+    ("simulator_customers", "split_part(address, '@', 1) = ANY(:numbers)"),
+)
+_DELETE_CONTACT_ROWS: Final = _deletions(
+    ("price_list_customers", "customer_id = :customer"),
+    ("voucher_misses", "customer_id = :customer"),
+    ("broadcast_recipients", "customer_id = :customer"),
+    ("customer_aliases", "customer_id = :customer"),
 )
 # Any stored response of the console may name them. The key stays, so a retry still does not act.
 _CLEAR_CONSOLE_RESPONSES: Final = """
@@ -232,12 +249,54 @@ _ERASE_STATEMENTS: Final = [
         _CLEAR_FREE_TEXT,
         _CLEAR_ASSISTANT_JOBS,
         _CLEAR_CONSOLE_RESPONSES,
-        *_DELETE_ROWS,
+        *_DELETE_CHAT_ROWS,
+        *_DELETE_MENTIONS,
+        *_DELETE_CONTACT_ROWS,
         _ANONYMISE_CUSTOMER,
         _DELETE_CUSTOMER,
         _AUDIT,
     )
 ]
+
+# Quiet chats are erased every day, so these read only the chat's own period, or use its id.
+_CLEAR_CHAT_WEBHOOKS: Final = """
+    UPDATE inbox_events SET body = '', headers = '{}' WHERE tenant_id = :tenant AND id = ANY(ARRAY(
+        SELECT inbox_id FROM messages
+        WHERE tenant_id = :tenant AND conversation_id = ANY(:conversations)
+        UNION
+        SELECT id FROM inbox_events
+        WHERE tenant_id = :tenant
+          AND (state IN ('stored', 'ignored') AND body <> '' AND processed_at >= :since
+               OR state = 'parked')
+          AND EXISTS (SELECT FROM unnest(CAST(:numbers AS text[])) AS n
+                      WHERE position(convert_to(n, 'UTF8') IN body) > 0)))
+"""
+_CLEAR_CHAT_EVENTS: Final = f"""
+    SELECT erase_history(:conversations, '{{}}') WHERE EXISTS (
+        SELECT FROM turns WHERE tenant_id = :tenant AND {_IN_CONVERSATIONS}
+        UNION ALL
+        SELECT FROM domain_events WHERE conversation_key = ANY(:keys) AND {ACTIVITY}
+          AND name IN ('conversation.handed_over', 'conversation.returned'))
+"""  # noqa: S608 - constants
+# The audit compares the budget's usage with the journals.
+_KEEP_USAGE: Final = """
+    INSERT INTO removed_job_usage AS u (tenant_id, tokens, cost_nanos)
+    SELECT tenant_id, coalesce(sum((body ->> 'tokens_in')::bigint), 0)
+                      + coalesce(sum((body ->> 'tokens_out')::bigint), 0),
+           coalesce(sum((body ->> 'cost_nanos')::bigint), 0)
+    FROM turn_steps WHERE tenant_id = :tenant AND kind = 'model' AND turn_id = ANY(ARRAY(
+        SELECT id FROM turns WHERE conversation_id = ANY(:conversations)))
+    GROUP BY tenant_id
+    ON CONFLICT (tenant_id) DO UPDATE
+    SET tokens = u.tokens + excluded.tokens, cost_nanos = u.cost_nanos + excluded.cost_nanos
+"""
+_QUIET_CHAT_STATEMENTS: Final = (
+    _CLEAR_CHAT_WEBHOOKS,
+    _CLEAR_CHAT_EVENTS,
+    f"{_CLEAR_ASSISTANT_JOBS} AND created_at >= :since",
+    _KEEP_USAGE,
+    *_DELETE_CHAT_ROWS,
+)
 
 
 async def erase_customer_data(
@@ -255,13 +314,7 @@ async def erase_customer_data(
     Returns:
         The paths of the chat attachments, or ``None`` if an open order or send blocked the erasure.
     """
-    params: dict[str, object] = {
-        "tenant": tenant_id,
-        "customer": customer_id,
-        "conversations": list(conversations),
-        "keys": [str(each) for each in conversations],
-        "addresses": list(addresses),
-    }
+    params = _params(tenant_id, customer_id, conversations, addresses)
     if (await connection.execute(_BUSY, params)).scalar_one():
         return None
     files = (await connection.execute(_FILES, params)).scalars().all()
@@ -274,3 +327,43 @@ async def erase_customer_data(
         await connection.execute(statement, params)
     await remove_facts(connection, tenant_id, conversations)  # they quote searches
     return [path for path in files if is_private(path)]
+
+
+async def erase_quiet_chat(
+    connection: AsyncConnection,
+    chat: Conversation,
+    customer: Customer,
+    *,
+    since: datetime,
+    until: datetime,
+    with_contact: bool,
+) -> Sequence[str]:
+    """Delete a locked chat of a customer without orders, and return the paths of its files.
+
+    Its messages arrived between ``since`` and ``until``.
+    """
+    params = _params(chat.tenant_id, customer.id, [chat.id], customer.addresses)
+    files = (await connection.execute(_FILES, params)).scalars().all()
+    numbers = (await connection.execute(_NUMBERS, params)).scalars().all()
+    params |= {"numbers": numbers, "since": since}
+    await record_erasure(connection, chat.tenant_id, numbers, until=until)
+
+    of_contact = (*_DELETE_CONTACT_ROWS, _DELETE_CUSTOMER, _AUDIT) if with_contact else ()
+    for statement in (*_QUIET_CHAT_STATEMENTS, *of_contact):
+        await connection.execute(text(statement), params)
+    return [path for path in files if is_private(path)]
+
+
+def _params(
+    tenant_id: TenantId,
+    customer_id: CustomerId,
+    conversations: Sequence[ConversationId],
+    addresses: Sequence[str],
+) -> dict[str, object]:
+    return {
+        "tenant": tenant_id,
+        "customer": customer_id,
+        "conversations": list(conversations),
+        "keys": [str(each) for each in conversations],
+        "addresses": list(addresses),
+    }

@@ -62,10 +62,11 @@ _INSERT = Prepared(
     """
     INSERT INTO customers (tenant_id, id, version, name, phone, address, language, note, opted_out,
                            blocked, marketing_consent_source, marketing_consent_at,
-                           marketing_withdrawn_at, written_language, ai_mode, private_since)
+                           marketing_withdrawn_at, written_language, ai_mode, private_since,
+                           is_from_chat)
     VALUES (:tenant, :id, :version, :name, :phone, :address, :language, :note, :opted_out, :blocked,
             :marketing_consent_source, :marketing_consent_at, :marketing_withdrawn_at,
-            :written_language, :ai_mode, :private_since)
+            :written_language, :ai_mode, :private_since, :is_from_chat)
     """
 )
 _CLAIM_ADDRESS = Prepared(

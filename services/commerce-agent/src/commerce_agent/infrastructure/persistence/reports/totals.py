@@ -119,6 +119,18 @@ _ADD_NEW_FACTS = text(
     ) {_ADD_TO_TOTALS.format(facts="new", sign="")}
     """  # noqa: S608 - constants
 )
+# Under a new id, which no change names. Searches and reasons for a hand-over quote the customer.
+_ADD_ANONYMOUS_FACTS = text(
+    f"""
+    WITH {CHANGED}, {FACTS}, new AS (
+        INSERT INTO report_facts (tenant_id, subject_id, day, figures, is_outdated)
+        SELECT :tenant, gen_random_uuid(), day, jsonb_agg(CASE figure ->> 0
+                   WHEN 'hand_overs' THEN jsonb_set(figure, '{{1}}', '""') ELSE figure END), false
+        FROM facts, jsonb_array_elements(figures) AS figure
+        WHERE figure ->> 0 <> 'missed_searches' GROUP BY day RETURNING day, figures
+    ) {_ADD_TO_TOTALS.format(facts="new", sign="")}
+    """  # noqa: S608 - constants
+)
 _DELETE_EMPTY_TOTALS = text("DELETE FROM report_totals WHERE tenant_id = :tenant AND value = 0")
 _TOTALS_OF_PERIOD: Final = """
     (VALUES ('day', CAST(:first AS date), CAST(:months_from AS date)),
@@ -368,6 +380,16 @@ async def remove_facts(
     values = {"tenant": tenant_id, "ids": subjects, "since": since, "zone": "UTC"}
     for statement in (_AWAIT_LOCK, _SUBTRACT_OLD_FACTS, _DELETE_EMPTY_TOTALS):
         await connection.execute(statement, values)
+
+
+async def anonymise_facts(
+    connection: AsyncConnection, tenant_id: TenantId, subject: UUID, *, timezone: str
+) -> None:
+    """Keep the counts of a conversation that is about to be deleted, without its words."""
+    await remove_facts(connection, tenant_id, [subject])
+    since = [datetime.fromtimestamp(0, UTC)]
+    values = {"tenant": tenant_id, "ids": [subject], "since": since, "zone": timezone}
+    await connection.execute(_ADD_ANONYMOUS_FACTS, values)
 
 
 async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> int | None:

@@ -109,6 +109,7 @@ class ShopOpening:
             currency=shop.currency,
             timezone=shop.timezone,
             language=shop.language,
+            forgets_quiet_chats=True,
             at=at,
         )
         if tenant.currency == "IDR":

@@ -48,6 +48,7 @@ FIELDS: Final = {
     "books_since": N_("Start of the present report rules"),
     "net_sales_since": N_("Start of the present report rules"),
     "checking_model": N_("Checking model"),
+    "forgets_quiet_chats": N_("Forget quiet chats after 30 days"),
     "proposals_off": N_("Proposals are switched off"),
     "checking_off": N_("No checking model"),
     "ai_mode": N_("AI mode"),

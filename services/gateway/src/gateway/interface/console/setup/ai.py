@@ -170,6 +170,7 @@ async def ai_page(view: CurrentView) -> Response:
         limit=None if limit is None else rates.from_nanos(limit),
         spent=rates.from_nanos(usage.cost_nanos),
         usage=usage,
+        forgets_quiet_chats=tenant.forgets_quiet_chats,
         proposals_off=tenant.proposals_off,
         proposal_record=await view.proposal_queries.record(view.tenant_id),
         **await _playground(view, None),

@@ -14,6 +14,7 @@ from gateway.interface.console.setup import (
     payment_methods,
     private_contacts,
     private_numbers,
+    quiet_chats,
     shop,
 )
 
@@ -27,5 +28,6 @@ SETUP_ROUTERS = (
     number_modes.router,
     private_contacts.router,
     private_numbers.router,
+    quiet_chats.router,
     *(module.router for module in (checklist, shop, hours, payment_accounts, numbers, ai)),
 )
