@@ -170,3 +170,5 @@ async def test_a_refused_code_becomes_a_link_and_a_ticket(shop):
 
     assert (payment.code, payment.url[:7]) == (None, "http://")
     assert len(await shop.payment_env.tickets()) == 1
+    advice = await shop.payment_env.db.fetchval("SELECT description FROM tickets")
+    assert ("Ask Midtrans to activate" in advice) == isinstance(shop.fake, FakeMidtrans)

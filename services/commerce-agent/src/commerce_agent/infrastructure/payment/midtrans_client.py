@@ -12,6 +12,7 @@ import structlog
 
 from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
+    MethodNotActivated,
     Notification,
     PaymentItem,
     PaymentPage,
@@ -175,6 +176,11 @@ class MidtransClient:
 
     async def _charge(self, page: PaymentPage, method: PaymentMethod) -> Transaction:
         response = await self._create(f"{self._core_url}/v2/charge", _charge_request(page, method))
+        if _core_status(response) == 402:
+            raise MethodNotActivated(
+                "The key works. Ask Midtrans to activate the Core API and this payment method.",
+                status=402,
+            )
         status, payload = _core_result(response)
         if status == 406:
             raise ReferenceTaken(reason=read_text(payload, "status_message"))
@@ -205,9 +211,13 @@ class MidtransClient:
         return _core_result(await self._http.ask(method, url, key=self._key, json=json))
 
 
-def _core_result(response: ProviderResponse) -> tuple[int, dict[str, Any]]:
+def _core_status(response: ProviderResponse) -> int:
     status_code = read_text(response.body, "status_code")
-    code = int(status_code) if re.fullmatch("[0-9]{3}", status_code) else response.status
+    return int(status_code) if re.fullmatch("[0-9]{3}", status_code) else response.status
+
+
+def _core_result(response: ProviderResponse) -> tuple[int, dict[str, Any]]:
+    code = _core_status(response)
     raise_for_provider_status(code)
     if code in (402, 410):
         raise AccountRefused(read_text(response.body, "status_message"), status=code)

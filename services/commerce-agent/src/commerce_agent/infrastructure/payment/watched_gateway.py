@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 
 from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
+    MethodNotActivated,
     Notification,
     PageCancellation,
     PaymentGateway,
@@ -70,6 +71,8 @@ class WatchedGateway:
 
 
 def _explain(error: Exception) -> Cause | None:
+    if isinstance(error, MethodNotActivated):  # links still work, and a ticket says what to do
+        return None
     if isinstance(error, AccountRefused):
         return Cause.KEY_REFUSED
     return cause_of(error) if isinstance(error, ProviderUnavailable) else None

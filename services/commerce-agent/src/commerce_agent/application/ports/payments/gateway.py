@@ -48,6 +48,10 @@ class AccountRefused(Conflict):
     message = "The payment provider does not accept this key, or the account lacks the permission."
 
 
+class MethodNotActivated(AccountRefused):
+    message = "The payment provider has not activated this payment method."
+
+
 class ReferenceTaken(Conflict):
     code = "payment_reference_taken"
     message = "The provider already has a payment with this reference. Check its status."
