@@ -6,7 +6,7 @@ from uuid import UUID
 import pytest
 import pytest_asyncio
 
-from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.clock import utc_now
 from tests.support.gateway.console import agree, text_of
@@ -198,6 +198,18 @@ async def test_a_sale_that_she_finishes_by_hand_leaves_once(shelf, owner, steps,
                 await shelf.must("POST", f"/orders/{sale['id']}/{step}", {})
 
     assert await available_and_lost(shelf) == expected
+
+
+async def test_a_sale_that_is_ready_for_pick_up_cannot_be_lowered(shelf, owner):
+    await count(shelf, owner, 47)
+    sale = await shelf.recorded(shelf.dress(3), delivery=PICK_UP)
+    await shelf.pay(sale)
+    await shelf.must("POST", f"/orders/{sale['id']}/ship", {})
+
+    problem = await shelf.refusal(await shelf.order(sale), shelf.line("GAMIS-M", 2))
+
+    assert problem["code"] == "order_not_correctable"
+    assert await available_and_lost(shelf) == (47, 0)
 
 
 async def test_a_cancelled_sale_leaves_the_count_and_its_loss(shelf, owner):

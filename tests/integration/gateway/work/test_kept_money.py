@@ -60,3 +60,25 @@ async def test_a_program_s_overpayment_is_to_be_returned(sale):
 
     assert await money_on_home(sale) == {TO_RETURN}
     assert await sale.stored("tickets", "status") == ["open"]
+
+
+async def pages_about_the_money(sale):
+    [order] = await sale.stored("orders", "id")
+    [ticket] = await sale.stored("tickets", "id")
+    paths = ("orders", f"orders/{order}/receipt", f"payments/tickets/{ticket}/actions")
+    return [(await sale.page(f"/console/{path}")).lower() for path in paths]
+
+
+async def test_no_page_asks_to_return_kept_money(sale, held):
+    for page in await pages_about_the_money(sale):
+        assert "money to return" not in page
+        assert "to be returned" not in page
+        assert "kept for the next purchase" in page
+    [description] = await sale.stored("tickets", "description")
+    assert "Amount to refund" not in description
+
+
+async def test_every_page_asks_to_return_other_money(sale):
+    await sale.work.overpayment()
+    for page in await pages_about_the_money(sale):
+        assert "money to return" in page or "to be returned" in page

@@ -10,7 +10,7 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.progress import OrderFacts
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.errors import Invalid
@@ -87,6 +87,8 @@ class OrderOverview:
     conversation_id: ConversationId | None
     """The chat in which the customer last wrote."""
     payments: Sequence[Payment]
+    kept_ids: frozenset[PaymentId] = frozenset()
+    """The payments whose unapplied money is kept for the customer's next purchase."""
 
     @property
     def settled_payment(self) -> Payment | None:
@@ -114,6 +116,11 @@ class OrderOverview:
     @property
     def unapplied(self) -> Money:
         return self._sum("unapplied")
+
+    @property
+    def has_money_to_return(self) -> bool:
+        others = (payment for payment in self.payments if payment.id not in self.kept_ids)
+        return any(payment.balance.unapplied for payment in others)
 
     def _sum(self, account: str) -> Money:
         currency = self.order.currency

@@ -97,11 +97,8 @@ async def keep_unapplied(uow: UnitOfWork, order: Order, payment: Payment) -> Non
     """
     if not payment.balance.unapplied:
         return
-    money = Money(payment.balance.unapplied, payment.balance.currency)
     key = _source_key(payment, KEPT)
-    await escalate_to_staff(
-        uow, order, payment, PaymentIssue.UNAPPLIED, source_key=key, refund=money
-    )
+    await escalate_to_staff(uow, order, payment, PaymentIssue.UNAPPLIED, source_key=key)
     await uow.flush()  # the database follows the statuses one at a time
     await _resolve(uow, key, await uow.now())
 

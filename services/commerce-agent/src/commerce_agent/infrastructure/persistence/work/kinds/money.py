@@ -21,10 +21,8 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import distinct_on
 
-from commerce_agent.application.services.payments.escalations import KEPT
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.content import ProposalKind
-from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.tenants.role import Right
@@ -42,6 +40,7 @@ from commerce_agent.infrastructure.persistence.orders.debts import IS_DEBT
 from commerce_agent.infrastructure.persistence.orders.receivables import is_overdue
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import EXPIRES
 from commerce_agent.infrastructure.persistence.orders.tables import HAS_PAYMENT_QUESTION, orders
+from commerce_agent.infrastructure.persistence.payments.kept_money import IS_KEPT
 from commerce_agent.infrastructure.persistence.payments.tables import (
     UNSETTLED,
     payment_proofs,
@@ -223,26 +222,12 @@ _REPORTED_AT: Final = (
 )
 
 
-def _has_ticket(cause: str, *where: ColumnElement[bool]) -> ColumnElement[bool]:
-    """Match a payment that has the ticket of this cause."""
-    key = "payment " + cast(payments.c.id, Text) + f" {cause}"
-    is_own = (tickets.c.tenant_id == TENANT) & (tickets.c.source_key == key)
-    return exists().where(is_own, *where).correlate(payments)
-
-
-_IS_KEPT: Final = and_(
-    payments.c.refund_asked <= payments.c.refunded,
-    _has_ticket(KEPT, ~IS_UNSOLVED),
-    ~_has_ticket(PaymentIssue.UNAPPLIED),
-)
-"""As `is_kept`, while no refund is under way."""
-
 KEPT_MONEY: Final = WorkKind(
     name="kept_money",
     items=items_of(
         payments,
         sql(UNSETTLED),
-        _IS_KEPT,
+        IS_KEPT,
         opened_at=payments.c.status_at,
         is_test=of_order(payments, orders.c.is_test),
         alerts=Alerts.NONE,
@@ -266,7 +251,7 @@ REFUNDS: Final = WorkKind(
     items=items_of(
         payments,
         sql(UNSETTLED),
-        ~_IS_KEPT,
+        ~IS_KEPT,
         opened_at=func.coalesce(_REPORTED_AT, payments.c.status_at),
         is_test=of_order(payments, orders.c.is_test),
         # Without a ticket, it is a refund that staff have started and the provider is making.
