@@ -9,6 +9,8 @@ import pytest_asyncio
 
 from ai_platform.audit.audit import audit_database
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.infrastructure.persistence.conversations import quiet_chats
 from commerce_agent.infrastructure.persistence.retention import SqlRetention
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
@@ -210,3 +212,22 @@ async def test_a_chat_that_the_ai_once_answered_leaves_a_clean_audit(chat):
 
     assert await tables_with(env.db, SECRET) == []
     await assert_clean_audit(env)
+
+
+@pytest.mark.parametrize("trade", ["order", "ticket"])
+async def test_a_chat_with_trade_is_never_checked_again(env, trade):
+    row = await env.conversation()
+    open_uow = partial(SqlUnitOfWork, env.work.database)
+    if trade == "ticket":
+        tickets = TicketService(open_uow)
+        await tickets.open_in_chat(env.tenant, row["id"], subject="Komplain", description="")
+    else:
+        ids = {"tenant_id": env.tenant, "customer_id": row["customer_id"]}
+        async with open_uow(env.tenant) as uow:
+            uow.orders.add(Order.start(**ids, currency="IDR", at=utc_now()))
+            await uow.commit()
+
+    await sweep(env, 31)
+
+    assert await env.count("messages") == 2
+    assert await sweep(env, 100) == 0

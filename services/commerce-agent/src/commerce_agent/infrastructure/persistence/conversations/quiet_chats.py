@@ -28,6 +28,7 @@ from commerce_agent.infrastructure.persistence.tables import (
     customers,
 )
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.channels.events import BROADCAST_LIST
 from shared.kernel.ids import ConversationId
 from shared.messaging.port import Claim
 from shared.persistence.database import Database
@@ -79,7 +80,8 @@ _FACTS: Final = text(
                     (SELECT max(created_at) FROM sends WHERE {_IN_CHAT})) AS active_at
     FROM conversations c, customers p, (
         SELECT min(received_at) AS first_at, max(greatest(received_at, edited_at)) AS last_at
-        FROM messages WHERE {_IN_CHAT} AND NOT (direction = 'out' AND content ? 'broadcast_list')) m
+        FROM messages WHERE {_IN_CHAT}
+          AND NOT (direction = 'out' AND content ? '{BROADCAST_LIST}')) m
     WHERE c.tenant_id = :tenant AND c.id = :chat AND p.tenant_id = :tenant AND p.id = :customer
     """
 )
