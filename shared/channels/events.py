@@ -79,6 +79,8 @@ class MessageEvent(ChannelEvent):
     """The customer's display name: one line, at most 100 characters. Unset with ``from_me``."""
     recovered_hint: bool = False
     """True if read from the chat history. The platform does not use it: a message's age counts."""
+    is_withheld: bool = False
+    """True if WhatsApp shows it only on the phone, as it does a business's login code."""
 
     @property
     def answerable(self) -> bool:
@@ -246,3 +248,5 @@ class IgnoredEvent(ChannelEvent):
     ``unknown_address``, ``protocol``, ``ack_unknown``, ``status_unknown``, ``target_unknown``,
     ``not_used``."""
     event: str
+    copies: tuple[ChannelEvent, ...] = field(default=(), compare=False)
+    """An event of a broadcast list, as it appears in each private chat. Only a mode keeps these."""

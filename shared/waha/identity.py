@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
-from shared.channels.addresses import AddressKind, ChatAddress, is_chat, kind, normalise
+from shared.channels.addresses import AddressKind, ChatAddress, is_chat, kind, normalise, phone_of
 from shared.channels.json_fields import as_dict, clean, dig, name
 
 _PREFIXED = re.compile(r"(true|false)_([^_]*@[^_]*)_(.+)\Z", re.DOTALL)
@@ -99,9 +99,19 @@ def find_chat(payload: dict[str, Any], message: MessageId | None, me: OwnAddress
     if not chats:
         return ChatTarget(own, None, "unknown_address")
     others = [address for address in chats if address not in me.addresses]
-    if not others:
+    if not others or _is_sent_to_self(payload, me):
         return ChatTarget(own, None, "own_chat")
     return ChatTarget(own, ChatAddress(others[0]))
+
+
+def _is_sent_to_self(payload: dict[str, Any], me: OwnAddresses) -> bool:
+    """Recognise the own chat on GOWS under a hidden address that the envelope does not name."""
+    info = as_dict(dig(payload, "_data", "Info"))
+    chat = normalise(info.get("Chat"))
+    if info.get("IsFromMe") is not True or chat is None or phone_of(chat):
+        return False
+    is_sender = chat == normalise(info.get("Sender"))
+    return is_sender or normalise(info.get("RecipientAlt")) in me.addresses
 
 
 def alternate(

@@ -4,13 +4,13 @@ The input is untrusted and must not stop other events from being processed, so t
 raised is `Unreadable`.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
 from shared.channels import events
-from shared.channels.addresses import phone_of
+from shared.channels.addresses import AddressKind, phone_of
 from shared.channels.json_fields import (
     Unreadable,
     as_dict,
@@ -21,6 +21,7 @@ from shared.channels.json_fields import (
     read_timestamp,
     text,
 )
+from shared.waha.broadcast_lists import list_chats
 from shared.waha.contents import has_download, read_content
 from shared.waha.identity import (
     ChatTarget,
@@ -59,6 +60,8 @@ def parse_event(body: bytes) -> events.ChannelEvent:
         raise Unreadable(f"{event} has no payload")
     context = _Context(session, event, OwnAddresses.read(envelope), envelope.get("timestamp"))
     found = reader(context, payload)
+    if isinstance(found, events.IgnoredEvent) and found.reason == AddressKind.BROADCAST.value:
+        return replace(found, copies=tuple(_list_copies(context, payload)))
     if isinstance(found, events.SessionStatusEvent):
         return _with_restriction(found, as_dict(envelope.get("me")) | as_dict(payload.get("data")))
     return found
@@ -136,7 +139,36 @@ def _message(context: _Context, payload: dict[str, Any]) -> events.ChannelEvent:
         alternate=alternate(payload, chat_target.chat, own=chat_target.own, me=context.me),
         push_name=None if chat_target.own else push_name(payload),
         recovered_hint=context.event == _HISTORY,
+        is_withheld=RawMessage.read(payload).kind == "placeholderMessage",
     )
+
+
+def _list_copies(context: _Context, payload: dict[str, Any]) -> Iterator[events.ChannelEvent]:
+    """Read a broadcast list's message, edit or deletion once for each of its private chats."""
+    part = next((key for key in ("after", "before") if isinstance(payload.get(key), dict)), None)
+    source = payload[part] if part else payload
+    own = find_chat(source, read_id(source.get("id")), context.me).own
+
+    for chat, other in list_chats(source, own=own, me=context.me).items():
+        moved = source | {
+            "id": native_of(source.get("id")),
+            "from": chat,
+            "to": None,
+            "fromMe": own,
+        }
+        copy = _READERS[context.event](context, payload | ({part: moved} if part else moved))
+        match copy:
+            case events.MessageEvent(answerable=True):
+                copy = replace(
+                    copy, content={**copy.content, events.BROADCAST_LIST: copy.native_id}
+                )
+            case events.EditedEvent(text=str()) | events.RevokedEvent():
+                pass
+            case _:
+                return
+        # An id is stored once per number, so it gets the recipient as WAHA's participant part.
+        native_id = f"{copy.native_id}_{chat}" if own else copy.native_id
+        yield replace(copy, native_id=native_id, alternate=other)
 
 
 def _engine_event(context: _Context, payload: dict[str, Any]) -> events.ChannelEvent:

@@ -38,7 +38,7 @@ backoff could double the outage. Longer gaps are repaired from the chat history.
 
 _DEFAULTS: Final = MappingProxyType(
     {
-        # the platform handles only one-to-one chats
+        # the platform handles only one-to-one chats; see also `config_for_mode`
         "ignore": {"status": True, "groups": True, "channels": True, "broadcast": True},
         # Repairing a gap needs the history. NOWEB copies at least three months of it. GOWS has
         # no limit per session, only the server's WAHA_GOWS_DEVICE_HISTORY_SYNC_* variables.
@@ -109,6 +109,15 @@ def config_staying_offline(
     if engine != "NOWEB" or noweb.get("markOnline") is False:
         return None
     return {**present, "noweb": {**noweb, "markOnline": False}}
+
+
+def config_for_mode(present: Mapping[str, Any], *, engine: str | None) -> dict[str, Any] | None:
+    """Stay offline and receive broadcast lists. Return ``None`` if nothing has to change."""
+    offline = config_staying_offline(present, engine=engine)
+    ignore = as_dict(present.get("ignore"))
+    if not ignore.get("broadcast"):
+        return offline
+    return {**(offline or present), "ignore": {**ignore, "broadcast": False}}
 
 
 def _is_ours(webhook: Any, target: WebhookTarget) -> bool:

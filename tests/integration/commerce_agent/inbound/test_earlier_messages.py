@@ -154,3 +154,10 @@ async def test_a_server_without_a_store_ends_the_wait(env, waha):
     await env.hears("halo")
     assert await run(env) == "done"
     assert await run(env, "conversation.turn") == "done"
+
+
+async def test_a_hidden_address_that_only_a_message_named_is_read_with_codes_masked(env, waha):
+    waha.remember(LID, old(env, "kode OTP 482913", chat=LID))
+    await env.hears("jadi pesan 2", chat=LID, alternate=CUSTOMER)
+    await run(env)
+    assert await earlier(env) == ["kode OTP ••••••"]

@@ -37,7 +37,7 @@ from shared.waha.contents import media_path
 from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
 from shared.waha.identity import native_of
 from shared.waha.parsing import parse_message
-from shared.waha.session_config import config_staying_offline, config_with_engine_events
+from shared.waha.session_config import config_for_mode, config_with_engine_events
 
 _API_KEY_HEADER: Final = "X-Api-Key"
 
@@ -55,7 +55,9 @@ class WahaChannelServer:
     async def state(self) -> SessionState:
         state = await self._client.status()
         lacks_events = self._completed_config(state) is not None
-        return SessionState(status=state.status, phone=state.phone, lacks_events=lacks_events)
+        return SessionState(
+            status=state.status, phone=state.phone, lacks_events=lacks_events, lid=state.lid
+        )
 
     async def is_too_old(self) -> bool:
         return (await self._client.version()).is_too_old
@@ -71,7 +73,7 @@ class WahaChannelServer:
     def _completed_config(self, state: WahaSessionState) -> dict[str, Any] | None:
         if self._tenant_id is None:
             return None
-        if self._has_mode and (config := config_staying_offline(state.config, engine=state.engine)):
+        if self._has_mode and (config := config_for_mode(state.config, engine=state.engine)):
             return config
         return config_with_engine_events(
             state.config, engine=state.engine, tenant_id=self._tenant_id

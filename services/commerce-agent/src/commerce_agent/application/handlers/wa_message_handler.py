@@ -21,7 +21,15 @@ from commerce_agent.application.services.channels.secrets import (
     ChannelSecrets,
 )
 from commerce_agent.application.services.inbound.address_changes import follow_address_change
-from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
+from commerce_agent.application.services.inbound.broadcast_lists import (
+    file_with_recipient,
+    file_with_sender,
+)
+from commerce_agent.application.services.inbound.customer_messages import (
+    CustomerMessageIngestor,
+    effective_sent_at,
+)
+from commerce_agent.application.services.inbound.masking import mask_event
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.number_state import (
     apply_account_event,
@@ -29,6 +37,12 @@ from commerce_agent.application.services.inbound.number_state import (
     follow_messaging_limit,
 )
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
+from commerce_agent.application.services.inbound.privacy import (
+    OWN_CHAT,
+    body_to_keep,
+    is_under_mode,
+    mask_under_mode,
+)
 from commerce_agent.application.services.inbound.private_contacts import (
     PRIVATE,
     is_private_event,
@@ -52,6 +66,7 @@ from commerce_agent.domain.services.turn_rules import MAX_STORE_WAIT
 from commerce_agent.domain.value_objects.customers.phone import BadPhone, Phone, parse_phone
 from shared.channels.addresses import phone_of
 from shared.channels.events import (
+    BROADCAST_LIST,
     AckEvent,
     AddressChangedEvent,
     ChannelEvent,
@@ -108,13 +123,35 @@ class _Batch:
     lookup: _Lookup | None = None
     """The lookup that was made for the current event."""
     is_done: bool = False
+    is_broadcast: bool = False
+    """True if the events are the copies of one event of a broadcast list."""
+
+    def read(self, arrival: ReceivedEvent) -> None:
+        """Parse the row's body. Raises `Unreadable`."""
+        self.arrival = arrival
+        self.events = parse_webhook(arrival.source, arrival.body)
+        first = self.events[0]
+        if isinstance(first, IgnoredEvent) and first.copies:
+            self.events = first.copies
+            self.is_broadcast = True
+
+    async def kept_body(self, uow: UnitOfWork, last: IngestResult) -> bytes | None:
+        """Return the replacement for the row's body, or ``None`` if it stays."""
+        if self.is_broadcast:  # it names recipients who are no customers
+            return b""
+        if self.arrival is None:
+            return None
+        return await body_to_keep(uow, self.arrival, self.events, [*self.results, last])
 
     async def commit(self, uow: UnitOfWork, result: IngestResult) -> IngestResult:
         """Commit the current event, and with the last one the inbox row and its task."""
         is_last = len(self.results) + 1 >= len(self.events)
         if is_last:
             overall = overall_result([*self.results, result])
-            await uow.inbox.settle_with_commit(_inbox_id(self.claim), overall.state, overall.reason)
+            body = await self.kept_body(uow, result)
+            await uow.inbox.settle_with_commit(
+                _inbox_id(self.claim), overall.state, overall.reason, body=body
+            )
             uow.tx.finish_with_commit(self.claim)
         await uow.commit()
         self.results.append(result)
@@ -165,7 +202,12 @@ class WAMessageHandler:
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Park an event that could not be stored, for later review. The caller commits."""
-        await uow.inbox.settle(_inbox_id(claim), InboxState.PARKED, code)
+        batch = _Batch(claim)
+        if arrival := await uow.inbox.find(_inbox_id(claim)):
+            with suppress(Exception):  # the parser's own failure may be why it was given up
+                batch.read(arrival)
+        body = await batch.kept_body(uow, parked(code))
+        await uow.inbox.settle(_inbox_id(claim), InboxState.PARKED, code, body=body)
 
     async def _apply_next_with_retries(self, batch: _Batch) -> IngestResult | _Lookup:
         for _ in range(_MAX_ATTEMPTS):
@@ -179,38 +221,77 @@ class WAMessageHandler:
 
     async def _apply_next(self, uow: UnitOfWork, batch: _Batch) -> IngestResult | _Lookup:
         """Apply the next event, or return the lookup that it needs first."""
-        if batch.arrival is None:
-            found = await uow.intake.find_event(_inbox_id(batch.claim))
-            if found is None or found.is_settled:
+        arrival = batch.arrival
+        if arrival is None or not batch.events:
+            arrival = await uow.intake.find_event(_inbox_id(batch.claim))
+            if arrival is None or arrival.is_settled:
                 return ignored("settled_before")
             try:
-                batch.events = parse_webhook(found.source, found.body)
-                batch.arrival = found
+                batch.read(arrival)
             except Unreadable as error:
                 return parked(error.code)
-        arrival = batch.arrival
         event = batch.events[len(batch.results)]
         if isinstance(event, IgnoredEvent):
             return ignored(event.reason)
         channel = await self._find_channel(uow, arrival, event)
         if channel is None:
             return parked("no_channel")
+        return await self._screen_and_apply(uow, batch, channel, arrival, event)
+
+    async def _screen_and_apply(
+        self,
+        uow: UnitOfWork,
+        batch: _Batch,
+        channel: Channel,
+        arrival: ReceivedEvent,
+        event: ChannelEvent,
+    ) -> IngestResult | _Lookup:
+        """Identify the event's chat, and apply the event unless that chat is not kept."""
         addresses: tuple[str, ...] = ()
         if chat_addresses := _chat_addresses(event):
             chat, alternate = chat_addresses
+            named = addresses_of(chat, alternate)
+            if batch.is_broadcast and not await is_under_mode(uow, channel, named):
+                return ignored("broadcast")
             if batch.lookup is not None:
                 alternate = batch.lookup.found or alternate
             elif needs_look_up(chat, alternate) and await _is_unresolved(uow, arrival, chat):
                 return _Lookup(await uow.tenants.get(channel.tenant_id), channel, chat)
             addresses = addresses_of(chat, alternate)
 
+        if channel.is_own(addresses):
+            return ignored(OWN_CHAT)
         if arrival.may_be_private and await is_private_event(uow, arrival, event, addresses):
             return ignored(PRIVATE)
         if batch.lookup is not None and batch.lookup.failed:
             if arrival.may_be_private and await uow.private_contacts.exist():
                 raise Postpone(_LOOKUP_RETRY_DELAY)
             await uow.tx.enqueue(repair_task(channel.id, delay=_LOOKUP_RETRY_DELAY))
+        if isinstance(event, MessageEvent):
+            return await self._take_message(uow, channel, arrival, event, addresses)
         return await self._apply(uow, channel, arrival, event, addresses)
+
+    async def _take_message(
+        self,
+        uow: UnitOfWork,
+        channel: Channel,
+        arrival: ReceivedEvent,
+        event: MessageEvent,
+        addresses: tuple[str, ...],
+    ) -> IngestResult:
+        if event.is_withheld and await is_under_mode(uow, channel, addresses):
+            return ignored("withheld")
+        is_broadcast = BROADCAST_LIST in event.content
+        if not event.from_me and not is_broadcast:  # it has the next check built in
+            event = await mask_under_mode(uow, channel, event, addresses)
+            return await self.intake.take(uow, channel, arrival, event, addresses)
+        if await _is_alert_phone(uow, channel, addresses):
+            return ignored("alert_phone")
+        if is_broadcast:
+            file = file_with_recipient if event.from_me else file_with_sender
+            sent_at = effective_sent_at(event, arrival)
+            return await file(uow, channel, mask_event(event), addresses, sent_at=sent_at)
+        return await self.own.take(uow, channel, arrival, event, addresses)
 
     async def _find_channel(
         self, uow: UnitOfWork, arrival: ReceivedEvent, event: ChannelEvent
@@ -255,20 +336,15 @@ class WAMessageHandler:
         event: ChannelEvent,
         addresses: tuple[str, ...],
     ) -> IngestResult:
-        if isinstance(event, MessageEvent) and not event.from_me:  # it has the next check built in
-            return await self.intake.take(uow, channel, arrival, event, addresses)
-        # Otherwise an alert would open a chat, and the AI's reply to its answer could alert again.
-        is_real_chat = addresses and not channel.capabilities.simulated
-        if is_real_chat and await uow.alert_phones.includes(addresses):
+        if await _is_alert_phone(uow, channel, addresses):
             return ignored("alert_phone")
         if isinstance(event, StatusEvent):
             await clear_problem_if_sent(uow, channel, event)
         match event:
-            case MessageEvent():
-                return await self.own.take(uow, channel, arrival, event, addresses)
             case DownloadStartedEvent():
                 return await _await_download(uow, channel, arrival, event)
             case EditedEvent():
+                event = await mask_under_mode(uow, channel, event, addresses)
                 return await self.changes.edit(uow, channel, event, addresses, arrival=arrival)
             case RevokedEvent():
                 return await self.changes.revoke(uow, channel, event, addresses)
@@ -303,6 +379,12 @@ def _chat_addresses(event: ChannelEvent) -> tuple[str, str | None] | None:
         case MarketingPreferenceEvent():
             return event.chat, event.alternate
     return None
+
+
+async def _is_alert_phone(uow: UnitOfWork, channel: Channel, addresses: tuple[str, ...]) -> bool:
+    # Otherwise an alert would open a chat, and the AI's reply to its answer could alert again.
+    is_real_chat = bool(addresses) and not channel.capabilities.simulated
+    return is_real_chat and await uow.alert_phones.includes(addresses)
 
 
 async def _is_unresolved(uow: UnitOfWork, arrival: ReceivedEvent, hidden: str) -> bool:

@@ -33,6 +33,8 @@ class SessionState:
     phone: str | None = None
     lacks_events: bool = False
     """True if the session lacks an event or a setting that the platform needs."""
+    lid: str | None = None
+    """The number's own hidden address."""
 
 
 class ChannelServer(Protocol):

@@ -55,16 +55,24 @@ class Inbox(Protocol):
 
     Once a shop has had a private contact, settling a channel's event erases its body: any body may
     hold their words, also under an unknown address. A parked one stays unless it names them.
+    An ignored one is always erased. Otherwise ``body``, if given, replaces the stored body.
     """
 
     async def find(self, inbox_id: InboxId) -> ReceivedEvent | None: ...
 
-    async def settle(self, inbox_id: InboxId, state: InboxState, reason: str | None = None) -> bool:
+    async def settle(
+        self,
+        inbox_id: InboxId,
+        state: InboxState,
+        reason: str | None = None,
+        *,
+        body: bytes | None = None,
+    ) -> bool:
         """Set an event's final state. Returns ``False`` if it was already settled."""
         ...
 
     async def settle_with_commit(
-        self, inbox_id: InboxId, state: InboxState, reason: str | None
+        self, inbox_id: InboxId, state: InboxState, reason: str | None, *, body: bytes | None = None
     ) -> None:
         """Set an event's final state when the unit of work commits, unless it has one."""
         ...
@@ -109,7 +117,10 @@ class Intake(Protocol):
         ...
 
 
-OutOfOrderKind: TypeAlias = Literal["revoked", "edited", "ack", "reaction"]
+OutOfOrderKind: TypeAlias = Literal["revoked", "edited", "ack", "reaction", "broadcast"]
+"""A ``broadcast`` is the shop's message through a list, which waits for its recipient's chat."""
+OUT_OF_ORDER_RETENTION: Final = timedelta(days=7)
+"""Events that have waited this long are discarded."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -138,6 +149,12 @@ class OutOfOrderEventStore(Protocol):
 
     async def take(self, channel_id: ChannelId, native_id: str) -> list[OutOfOrderEvent]:
         """Remove and return a message's waiting events, excluding concurrent `lock` calls."""
+        ...
+
+    async def take_broadcasts(
+        self, addresses: Sequence[str], channel_id: ChannelId | None = None
+    ) -> list[Mapping[str, Any]]:
+        """Remove and return the broadcasts that wait for a person, by default on all numbers."""
         ...
 
     async def forget(self, channel_id: ChannelId, *, older_than: timedelta) -> None:

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.channels.capabilities import Capabilities, capabilities_of
 from shared.kernel.ids import ChannelId, TenantId
 
@@ -65,6 +66,14 @@ class ChannelTraffic:
     has_delivered: bool
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OwnChat:
+    """A number's chat with itself, which releases up to 0.6.0 stored."""
+
+    customer_id: CustomerId
+    phone: str
+
+
 class ChannelQueries(Protocol):
     """Read-only queries on a tenant's channels."""
 
@@ -73,6 +82,8 @@ class ChannelQueries(Protocol):
         ...
 
     async def traffic(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelTraffic: ...
+
+    async def own_chats(self, tenant_id: TenantId) -> Sequence[OwnChat]: ...
 
     async def likely_auto_replies(
         self, tenant_id: TenantId, channel_id: ChannelId

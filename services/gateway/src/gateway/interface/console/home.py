@@ -44,6 +44,7 @@ async def _attention(view: View) -> dict[str, Any]:
     numbers = [each for each in changeable if each.active and is_linked(each)]
     behind = [each for each in channels.data if each.heard_until and not is_disconnected(each)]
     reads_chats = view.caller.may(Scope.CONVERSATIONS_READ)
+    may_erase = view.caller.may(Scope.TENANT_WRITE) and any(each.phone for each in changeable)
     return {
         "work": await view.open_work.list(view.tenant_id, *work_of(view.caller)),
         "numbers_down": sum(map(is_disconnected, channels.data)) if reads_chats else 0,
@@ -52,6 +53,7 @@ async def _attention(view: View) -> dict[str, Any]:
         "without_mode": [
             each for each in numbers if not (each.ai_mode or each.mode_offer_dismissed)
         ],
+        "own_chats": await view.channel_queries.own_chats(view.tenant_id) if may_erase else (),
         "without_auto_replies": [each for each in channels.data if each.awaits_auto_replies],
         "offers_forgetting": await offers_forgetting(view, [each.ai_mode for each in changeable]),
         "recovery_key": await view.recovery_key.is_open(view.session.session),

@@ -18,6 +18,8 @@ ORIGINAL_BODY: Final = "original_body"
 """Content key that holds the first text of a message that an edit has overwritten."""
 EARLIER: Final = "earlier"
 """Content key that marks a message from before its number was linked. It is only context."""
+DEFERRED_MEDIA: Final = "deferred_media"
+"""Content key that holds ``media`` while its download is put off."""
 ANSWERS_AI: Final = "answers_ai"
 """Content key that marks a message from the phone as the answer to the AI's question to staff."""
 AUTOMATIC: Final = "automatic"
@@ -81,6 +83,8 @@ class StoredMessage:
     edited_at: datetime | None = None
     edit_ids: tuple[str, ...] = ()
     """The readable edits of it that have been applied."""
+    is_broadcast: bool = False
+    """True if it came through a phone's broadcast list."""
 
     @property
     def is_stub(self) -> bool:
@@ -268,6 +272,12 @@ class MessageStore(Protocol):
 
     async def set_ack(self, channel_id: ChannelId, native_id: str, ack: int) -> bool:
         """Record the receipt level of a phone message. Returns ``False`` if there is none."""
+        ...
+
+    async def release_media(
+        self, conversation_id: ConversationId, *, within: timedelta
+    ) -> Sequence[PendingMessage]:
+        """Make the chat's latest deferred files downloadable, and return their messages."""
         ...
 
     async def file_of(self, message_id: MessageId) -> PendingAttachment | None:

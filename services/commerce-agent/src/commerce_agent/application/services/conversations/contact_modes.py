@@ -103,6 +103,7 @@ class ContactModeService:
                     tenant_id=tenant_id, addresses=addresses, phone=phone, name=name, at=now
                 )
                 uow.customers.add(contact)
+                await uow.out_of_order.take_broadcasts(addresses)
                 await _look_up_hidden_number(uow, contact)
             await uow.commit()
         await self.modes.follow_contact(tenant_id, contact.id)

@@ -17,6 +17,7 @@ from commerce_agent.application.ports.conversations.message_store import (
     NewMessage,
 )
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
+from commerce_agent.application.services.inbound.masking import mask_event
 from commerce_agent.application.tasks import earlier_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
@@ -24,7 +25,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.ai_modes import chat_mode, may_model_read
-from commerce_agent.domain.services.inbound.alias_rules import addresses_of
+from commerce_agent.domain.services.inbound.alias_rules import HIDDEN_SUFFIX, addresses_of
 from commerce_agent.domain.services.turn_rules import MAX_STORE_WAIT
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.channels.events import MessageEvent
@@ -95,14 +96,15 @@ class EarlierMessageLoader:
                 return True
             tenant = await uow.tenants.get(claim.tenant_id)
             channel = await uow.channels.get(conversation.channel_id)
-        history = await self._read(tenant, channel, conversation.address)
+            customer = await uow.customers.get(conversation.customer_id)
+        history = await self._read(tenant, channel, conversation.address, customer.addresses)
         if history is None:
             return False
         async with self.uow(claim.tenant_id) as uow:
             conversation = await uow.conversations.find(conversation_id)
             owners = await uow.customers.owners_of(history.addresses)
             was_ever_private = any(each.is_private or each.private_until for each in owners)
-            if conversation is None or was_ever_private:
+            if conversation is None or was_ever_private or channel.is_own(history.addresses):
                 return True
             now = await uow.now()
             # A new message that is not stored yet may be in the history, and must be answered.
@@ -118,7 +120,9 @@ class EarlierMessageLoader:
             await self.announcements.conversation_changed(claim.tenant_id, conversation_id)
         return not channel.may_history_grow(now)
 
-    async def _read(self, tenant: Tenant, channel: Channel, chat: str) -> _History | None:
+    async def _read(
+        self, tenant: Tenant, channel: Channel, chat: str, known: Sequence[str]
+    ) -> _History | None:
         """Ask the server, or return ``None`` if the number is not connected."""
         if channel.first_linked_at is None:
             return None
@@ -128,11 +132,14 @@ class EarlierMessageLoader:
                 raise NoHistory
             if ChannelState((await server.state()).status) is not ChannelState.WORKING:
                 return None
-            addresses = addresses_of(chat, await server.other_address(chat))
+            # The server may not know a hidden address that a message has named.
+            hidden = [address for address in known if address.endswith(HIDDEN_SUFFIX)]
+            named = addresses_of(chat, await server.other_address(chat))
+            addresses = tuple(dict.fromkeys((*named, *hidden)))
             messages: list[MessageEvent] = []
             for address in addresses:
                 found = await server.messages_between(address, until - _PERIOD, until)
-                messages += found[-_MAX_MESSAGES:]
+                messages += map(mask_event, found[-_MAX_MESSAGES:])
         return _History(addresses, messages, until)
 
 

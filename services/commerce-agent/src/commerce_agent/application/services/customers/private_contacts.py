@@ -22,6 +22,7 @@ async def close_private_chats(uow: UnitOfWork, contact: Customer, *, actor: str 
     """Resolve the contact's chats, and end all that would be answered, read or sent in them."""
     chats = await uow.conversations.of_customers([contact.id])
     at = await uow.now()
+    await uow.out_of_order.take_broadcasts(contact.addresses)
     if basket := await uow.orders.find_draft(contact.id):
         basket.cancel(actor=PLATFORM, reason="The contact is private", at=at)
     for chat in chats:

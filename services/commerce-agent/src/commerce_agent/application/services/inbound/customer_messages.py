@@ -20,6 +20,7 @@ from commerce_agent.application.services.conversations.readings import schedule_
 from commerce_agent.application.services.conversations.ticket_replies import reopen_resolved_tickets
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import correct_early_auto_replies
+from commerce_agent.application.services.inbound.broadcast_lists import load_broadcasts
 from commerce_agent.application.services.inbound.keywords import (
     Keywords,
     apply_keywords,
@@ -34,6 +35,7 @@ from commerce_agent.application.services.inbound.phone_replies import (
     answer_by_reaction,
     is_closing_thanks,
 )
+from commerce_agent.application.services.inbound.privacy import OWN_CHAT
 from commerce_agent.application.services.inbound.private_contacts import PRIVATE
 from commerce_agent.application.services.inbound.references import resolve_references
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
@@ -111,6 +113,8 @@ class CustomerMessageIngestor:
         )
         if customer.is_private:  # since the handler looked, which it does without a lock
             return ignored(PRIVATE)
+        if channel.is_own(customer.addresses):
+            return ignored(OWN_CHAT)
         locked = chat.conversation or await uow.conversations.create(
             channel.id, customer.id, address=addresses[0]
         )
@@ -118,6 +122,7 @@ class CustomerMessageIngestor:
         # if the lock was taken only now, the time was read too early
         now = chat.now if locked else await uow.now()
         await request_earlier_messages(uow, channel, customer, conversation)
+        await load_broadcasts(uow, channel, customer, conversation)
         _note_language(customer, event.text or "", chat.shop_language)
         incoming = _Incoming(channel, arrival, event, conversation, customer, now)
         await self._store(uow, incoming, has_out_of_order_events=chat.has_early_events)

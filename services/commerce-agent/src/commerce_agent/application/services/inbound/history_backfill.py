@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any, Final
+from typing import Any, Final, TypedDict
 from uuid import UUID
 
 import orjson
@@ -17,13 +17,14 @@ from commerce_agent.application.ports.channels import (
     NoHistory,
     SessionState,
 )
+from commerce_agent.application.ports.inbound import OUT_OF_ORDER_RETENTION
 from commerce_agent.application.services.channels.hearing import end_wait
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.customer_messages import open_conversation
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.inbound.alias_rules import addresses_of
+from commerce_agent.domain.services.inbound.alias_rules import addresses_of, phone_address
 from shared.channels.json_fields import read_timestamp
 from shared.kernel.errors import Conflict, Forbidden, Unavailable
 from shared.kernel.ids import ChannelId
@@ -39,8 +40,13 @@ _WATERMARK_OVERLAP: Final = timedelta(minutes=10)
 Servers differ in clock and message order, and reading a message twice is harmless.
 """
 _MAX_ADDRESS_LOOKUPS: Final = 20
-_OUT_OF_ORDER_RETENTION: Final = timedelta(days=7)
-"""Out-of-order events whose message has not arrived within this time are discarded."""
+
+
+class _Me(TypedDict):
+    """The number's own addresses, as a webhook's envelope names them."""
+
+    id: str | None
+    lid: str | None
 
 
 class ChannelConflict(Unavailable):
@@ -87,7 +93,7 @@ class HistoryBackfillService:
             async with self.uow(claim.tenant_id) as uow:
                 if sync is not None:
                     await _record_sync(uow, channel_id, sync, since=since, started=started)
-                await uow.out_of_order.forget(channel_id, older_than=_OUT_OF_ORDER_RETENTION)
+                await uow.out_of_order.forget(channel_id, older_than=OUT_OF_ORDER_RETENTION)
                 uow.tx.finish_with_commit(claim)
                 await uow.commit()
         except Conflict as error:
@@ -105,8 +111,11 @@ class HistoryBackfillService:
                 await self._save_session_state(channel, state)
                 if ChannelState(state.status) is not ChannelState.WORKING:
                     return None
-                await self._resolve_hidden(channel, server)
-                found = [] if since is None else await self._read_history(channel, server, since)
+                me = _own_addresses(channel, state)
+                await self._resolve_hidden(channel, server, me)
+                found = (
+                    [] if since is None else await self._read_history(channel, server, since, me)
+                )
             except (NoHistory, Forbidden, WahaTooOld) as error:
                 log.warning("gap_repair_unavailable", channel_id=str(channel.id), reason=error.code)
                 return _Sync(GapRepair.UNAVAILABLE)
@@ -121,15 +130,15 @@ class HistoryBackfillService:
             except Conflict as error:
                 raise ChannelConflict from error
 
-    async def _resolve_hidden(self, channel: Channel, server: ChannelServer) -> None:
+    async def _resolve_hidden(self, channel: Channel, server: ChannelServer, me: _Me) -> None:
         """Look up the phone address of customers known only by a hidden address (``@lid``)."""
         async with self.uow(channel.tenant_id) as uow:
             hidden = await uow.history.hidden_addresses(channel.id, limit=_MAX_ADDRESS_LOOKUPS)
         for lid in hidden:
-            phone_address = await server.address_of_lid(lid)
-            if phone_address is None:
+            number = me["id"] if lid == me["lid"] else await server.address_of_lid(lid)
+            if number is None:
                 continue
-            addresses = addresses_of(lid, phone_address)
+            addresses = addresses_of(lid, number)
             async with self.uow(channel.tenant_id) as uow:
                 customer = await find_or_create_customer(uow, channel.tenant_id, addresses)
                 if not customer.is_private:
@@ -140,18 +149,20 @@ class HistoryBackfillService:
                     raise ChannelConflict from error
 
     async def _read_history(
-        self, channel: Channel, server: ChannelServer, since: datetime
+        self, channel: Channel, server: ChannelServer, since: datetime, me: _Me
     ) -> list[datetime]:
         """Put the missed messages into the inbox, and return the send times of the new ones."""
         found = []
         for chat in await server.chats_since(since):
+            if chat in me.values():
+                continue
             messages = await server.messages_since(chat, since)
             named = [(native, m) for m in messages if (native := native_of(m.get("id")))]
             async with self.uow(channel.tenant_id) as uow:
                 unknown = await uow.history.unknown_ids(channel.id, [n for n, _ in named])
                 missed = [message for native, message in named if native in unknown]
                 for message in missed:
-                    if await uow.inbox.put(channel.id, _as_event(channel, message)):
+                    if await uow.inbox.put(channel.id, _as_event(channel, message, me)):
                         sent_at = read_timestamp(message.get("timestamp"))
                         found.append(sent_at or since)
                 await uow.commit()
@@ -188,10 +199,15 @@ def _next_start(channel: Channel, since: datetime | None, started: datetime) -> 
     return since if channel.expects_missed_messages(started) else started - _WATERMARK_OVERLAP
 
 
-def _as_event(channel: Channel, message: dict[str, Any]) -> bytes:
+def _own_addresses(channel: Channel, state: SessionState) -> _Me:
+    phone = read_phone(state.phone) or channel.phone
+    return _Me(id=phone_address(phone) if phone else None, lid=state.lid)
+
+
+def _as_event(channel: Channel, message: dict[str, Any], me: _Me) -> bytes:
     """Build the webhook body of a missed message.
 
     The bytes are deterministic, so the inbox deduplicates a message that is read twice.
     """
-    envelope = {"event": "message.any", "session": channel.session, "payload": message}
+    envelope = {"event": "message.any", "session": channel.session, "me": me, "payload": message}
     return orjson.dumps(envelope, option=orjson.OPT_SORT_KEYS)

@@ -77,6 +77,9 @@ class MessageChanges:
         if message.edited_at and edit.at < message.edited_at:
             return ignored("edited_since")
 
+        if message.is_broadcast:
+            await uow.messages.edit(message.id, event.text or message.body, at=edit.at)
+            return stored_result(conversation.id)
         if event.from_me:
             await uow.messages.edit(message.id, event.text, at=edit.at)
         else:
@@ -108,6 +111,8 @@ class MessageChanges:
         versions = [message, *await uow.messages.list_edits(message)]
         for version in versions:
             await uow.messages.revoke(version.id, at=now)
+        if message.is_broadcast:
+            return stored_result(conversation.id)
         if message.direction == "in" and any(each.answered_how is None for each in versions):
             await settle_waiting(uow, conversation)
         return await _record_change(uow, conversation, "revoked", event.native_id, now)

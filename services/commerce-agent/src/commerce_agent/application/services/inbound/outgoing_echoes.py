@@ -18,11 +18,13 @@ from commerce_agent.application.services.conversations.earlier_messages import (
 from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import recognise_auto_reply
+from commerce_agent.application.services.inbound.broadcast_lists import load_broadcasts
 from commerce_agent.application.services.inbound.customer_messages import (
     chat_line,
     effective_sent_at,
     open_conversation,
 )
+from commerce_agent.application.services.inbound.masking import mask_event
 from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
 )
@@ -32,6 +34,7 @@ from commerce_agent.application.services.inbound.phone_replies import (
     pass_answer_to_ai,
     take_over_by_phone,
 )
+from commerce_agent.application.services.inbound.privacy import OWN_CHAT
 from commerce_agent.application.services.inbound.private_contacts import PRIVATE
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.send_statuses import apply_receipt
@@ -40,6 +43,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.conversation_events import MessageReceived, SendProgressed
+from commerce_agent.domain.services.ai_modes import has_mode
 from commerce_agent.domain.services.turn_rules import ECHO_WINDOW, is_recovered
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.channels.events import MessageEvent
@@ -74,10 +78,15 @@ class OutgoingMessageIngestor:
             )
             if customer.is_private:
                 return ignored(PRIVATE)
+            if channel.is_own(customer.addresses):
+                return ignored(OWN_CHAT)
             conversation = await open_conversation(uow, channel, customer, addresses)
             echo = await self._echo_by_text(uow, conversation, event)
             if echo is None:
                 await request_earlier_messages(uow, channel, customer, conversation)
+                await load_broadcasts(uow, channel, customer, conversation)
+                if has_mode(channel, customer):  # only now, because an echo is found by its text
+                    event = mask_event(event)
                 return await self._store(uow, channel, arrival, event, conversation)
         await self._record_echo(uow, channel, event, echo)
         return stored_result(echo.conversation_id, "echo")

@@ -6,10 +6,13 @@ price or an order number, stays even in a message that also holds a code.
 
 import re
 from collections.abc import Iterator, Mapping
+from itertools import islice
 from typing import Any, Final
 
 MASK: Final = "••••••"
 _CONTEXT_LENGTH: Final = 160
+_MAX_NUMBERS: Final = 200
+"""Bounds the work for one text."""
 
 
 def _pattern(source: str) -> re.Pattern[str]:
@@ -83,7 +86,7 @@ def mask_codes_in_json(value: Any) -> Any:
     codes = {
         number[0]
         for text in _texts(value)
-        for number in _NUMBER.finditer(text)
+        for number in islice(_NUMBER.finditer(text), _MAX_NUMBERS)
         if _is_code(text, number)
     }
     return _masked(value, codes) if codes else value

@@ -6,12 +6,13 @@ from typing import Any
 from sqlalchemy import exists, func, select, text
 
 from commerce_agent.application.ports.conversations.message_store import THROUGH_API
-from commerce_agent.application.queries.channel_queries import ChannelRow, ChannelTraffic
+from commerce_agent.application.queries.channel_queries import ChannelRow, ChannelTraffic, OwnChat
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.channels.channel import ChannelNotFound
 from commerce_agent.domain.services.inbound.auto_replies import MAX_DELAY_WITH_MODE
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.tables import messages
+from shared.channels.events import BROADCAST_LIST
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import channels
@@ -27,6 +28,17 @@ _TRAFFIC = text(
                    JOIN sends s ON s.tenant_id = c.tenant_id AND s.conversation_id = c.id
                    WHERE c.tenant_id = :tenant AND c.channel_id = :channel AND s.ack >= 2)
                AS has_delivered
+    """
+)
+_OWN_CHATS = text(
+    """
+    SELECT DISTINCT a.customer_id, n.phone FROM (
+        SELECT id, phone, substr(phone, 2) || '@c.us' AS own_address FROM channels
+        WHERE tenant_id = :tenant OFFSET 0) n
+    JOIN customer_aliases a ON a.tenant_id = :tenant AND a.address = n.own_address
+    JOIN conversations c
+      ON c.tenant_id = :tenant AND c.channel_id = n.id AND c.customer_id = a.customer_id
+    ORDER BY n.phone
     """
 )
 
@@ -46,6 +58,11 @@ class SqlChannelQueries(SqlQueries):
             values = {"tenant": tenant_id, "channel": channel_id}
             row = (await tx.connection.execute(_TRAFFIC, values)).one()
         return ChannelTraffic(has_received=row.has_received, has_delivered=row.has_delivered)
+
+    async def own_chats(self, tenant_id: TenantId) -> Sequence[OwnChat]:
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = await tx.connection.execute(_OWN_CHATS, {"tenant": tenant_id})
+        return [OwnChat(customer_id=row.customer_id, phone=row.phone) for row in rows]
 
     async def likely_auto_replies(
         self, tenant_id: TenantId, channel_id: ChannelId
@@ -68,6 +85,7 @@ class SqlChannelQueries(SqlQueries):
             select(own.c.body)
             .where(own.c.content_type == "text", own.c.body.is_not(None))
             .where(~own.c.content.has_key(THROUGH_API), is_prompt)
+            .where(~own.c.content.has_key(BROADCAST_LIST))
             .group_by(own.c.body)
             .having(chats > 1)
             .order_by(chats.desc(), own.c.body)

@@ -27,6 +27,7 @@ from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import (
     ANSWERS_AI,
     AUTOMATIC,
+    DEFERRED_MEDIA,
     ORIGINAL_BODY,
     THROUGH_API,
     MessageResolution,
@@ -47,7 +48,7 @@ from commerce_agent.infrastructure.persistence.tables import (
     message_anomalies,
     messages,
 )
-from shared.channels.events import MessageEvent
+from shared.channels.events import BROADCAST_LIST, MessageEvent
 from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, new_id
 from shared.persistence.current_number import FROM_CURRENT_NUMBER
@@ -68,6 +69,7 @@ _TYPED_ON_PHONE = and_(
     messages.c.direction == "out",
     ~messages.c.content.has_key(THROUGH_API),
     ~messages.c.content.has_key(AUTOMATIC),
+    ~messages.c.content.has_key(BROADCAST_LIST),
 )
 _WITH_CUSTOMER = select(messages, conversations.c.customer_id).join(
     conversations,
@@ -83,7 +85,7 @@ _TEXT_USE = text(
     FROM (SELECT conversation_id, body, content FROM messages
           WHERE tenant_id = :tenant AND channel_id = :channel AND direction = 'out'
           ORDER BY sent_at DESC LIMIT 1000) AS latest
-    WHERE body = :body AND content->'{THROUGH_API}' IS NULL
+    WHERE body = :body AND content->'{THROUGH_API}' IS NULL AND content->'{BROADCAST_LIST}' IS NULL
     """  # noqa: S608 - constants
 )
 _UNCLAIMED = and_(
@@ -133,6 +135,18 @@ _MARK_ANSWERED = Prepared(
     """
 )
 """Needs the conversation's lock, which every writer of these messages takes."""
+_RELEASE_MEDIA = text(
+    f"""
+    UPDATE messages SET content = (content - '{DEFERRED_MEDIA}')
+                                  || jsonb_build_object('media', content -> '{DEFERRED_MEDIA}')
+    WHERE tenant_id = :tenant AND content ? '{DEFERRED_MEDIA}' AND id = ANY(ARRAY(
+        SELECT id FROM messages WHERE tenant_id = :tenant AND conversation_id = :conversation
+          AND received_at > platform_now() - CAST(:within AS interval)
+          AND content ? '{BROADCAST_LIST}' AND revoked_at IS NULL
+        ORDER BY received_at DESC LIMIT 10))
+    RETURNING id, content_type, body, content, reply_to, sent_at
+    """  # noqa: S608 - constants
+).columns(content=JSONB)
 _LAST_WRITTEN = text(
     f"""
     SELECT max(m.sent_at) FROM messages m, conversations c
@@ -173,7 +187,9 @@ class SqlMessageStore(TenantStore):
         m = messages.c
         s = sends.c
         received = select(m.id, m.content_type, m.body, m.content, m.reply_to, m.sent_at).where(
-            *self._of(conversation_id), m.native_id == native_id, m.revoked_at.is_(None)
+            *self._of(conversation_id),
+            or_(m.native_id == native_id, m.content[BROADCAST_LIST].astext == native_id),
+            m.revoked_at.is_(None),
         )
         content = func.jsonb_build_object(
             _FILE, s.media, SHOWS, s.media[SHOWS], "choices", s.choices
@@ -420,6 +436,12 @@ class SqlMessageStore(TenantStore):
         )
         return result.rowcount > 0
 
+    async def release_media(
+        self, conversation_id: ConversationId, *, within: timedelta
+    ) -> Sequence[PendingMessage]:
+        values = {"tenant": self._tenant_id, "conversation": conversation_id, "within": within}
+        return [_waiting(row) for row in await self._connection.execute(_RELEASE_MEDIA, values)]
+
     async def file_of(self, message_id: MessageId) -> PendingAttachment | None:
         query = _WITH_CUSTOMER.add_columns(conversations.c.address).where(
             messages.c.tenant_id == self._tenant_id, messages.c.id == message_id
@@ -431,7 +453,7 @@ class SqlMessageStore(TenantStore):
         quoted = row.content.get(QUOTED_MEDIA)
         if media is not None:
             chat = row.address
-            native_id = row.native_id
+            native_id = row.content.get(BROADCAST_LIST, row.native_id)
             from_me = row.direction == "out"
         elif quoted is not None:  # the shop posted it, or the chat would have it
             chat = STATUS_CHAT if row.content["quoted"].get("status") else row.address
@@ -441,7 +463,8 @@ class SqlMessageStore(TenantStore):
         else:
             return None
         is_accepted = row.direction == "in" and row.answered_how != MessageResolution.REFUSED
-        may_be_proof = is_accepted and row.content_type in ("image", "document")
+        is_direct = BROADCAST_LIST not in row.content
+        may_be_proof = is_accepted and is_direct and row.content_type in ("image", "document")
         return PendingAttachment(
             channel_id=row.channel_id,
             conversation_id=row.conversation_id,
@@ -578,4 +601,5 @@ def _stored(row: Row[Any]) -> StoredMessage:
         native_id=row.native_id,
         edited_at=row.edited_at,
         edit_ids=tuple(row.content.get(_EDIT_IDS, ())),
+        is_broadcast=BROADCAST_LIST in row.content,
     )

@@ -53,12 +53,14 @@ _SETTLE = Prepared(
     f"""
     UPDATE inbox_events SET state = :state, reason = :reason, processed_at = platform_now(),
         body = CASE
-            WHEN source NOT IN ({sql_list(SOURCES)}) OR NOT {HAD_PRIVATE_CONTACT_SQL} THEN body
+            WHEN source NOT IN ({sql_list(SOURCES)}) THEN body
+            WHEN :state = 'ignored' THEN ''
+            WHEN NOT {HAD_PRIVATE_CONTACT_SQL} THEN coalesce(:body, body)
             WHEN :state = 'parked' AND NOT EXISTS (
                 SELECT FROM customer_aliases a
                 WHERE a.tenant_id = :tenant AND a.customer_id = ANY(ARRAY({EVER_PRIVATE_IDS_SQL}))
                   AND position(convert_to(split_part(a.address, '@', 1), 'UTF8') IN body) > 0
-            ) THEN body
+            ) THEN coalesce(:body, body)
             ELSE '' END
     WHERE tenant_id = :tenant AND id = :event AND state = 'received' RETURNING id
     """  # noqa: S608 - constants
@@ -79,21 +81,31 @@ class SqlInbox:
         ).one_or_none()
         return None if row is None else to_received_event(row._asdict())
 
-    async def settle(self, inbox_id: InboxId, state: InboxState, reason: str | None = None) -> bool:
-        values = self._outcome(inbox_id, state, reason)
+    async def settle(
+        self,
+        inbox_id: InboxId,
+        state: InboxState,
+        reason: str | None = None,
+        *,
+        body: bytes | None = None,
+    ) -> bool:
+        values = self._outcome(inbox_id, state, reason, body)
         return bool(await _SETTLE.fetch(self._tx.connection, values))
 
     async def settle_with_commit(
-        self, inbox_id: InboxId, state: InboxState, reason: str | None
+        self, inbox_id: InboxId, state: InboxState, reason: str | None, *, body: bytes | None = None
     ) -> None:
-        await _SETTLE.defer(self._tx.connection, self._outcome(inbox_id, state, reason))
+        await _SETTLE.defer(self._tx.connection, self._outcome(inbox_id, state, reason, body))
 
-    def _outcome(self, inbox_id: InboxId, state: InboxState, reason: str | None) -> dict[str, Any]:
+    def _outcome(
+        self, inbox_id: InboxId, state: InboxState, reason: str | None, body: bytes | None
+    ) -> dict[str, Any]:
         return {
             "tenant": self._tx.tenant_id,
             "event": inbox_id,
             "state": state.value,
             "reason": reason,
+            "body": body,
         }
 
     async def unsettled_of(self, customer_id: CustomerId) -> Sequence[tuple[str, bytes]]:

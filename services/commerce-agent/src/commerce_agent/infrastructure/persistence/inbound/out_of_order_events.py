@@ -1,8 +1,10 @@
 """SQL storage for events that arrive before the message they refer to."""
 
+from collections.abc import Mapping, Sequence
 from datetime import timedelta
+from typing import Any
 
-from sqlalchemy import DateTime, and_, func
+from sqlalchemy import ARRAY, DateTime, Text, and_, func, literal
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.application.ports.inbound import OutOfOrderEvent
@@ -69,6 +71,19 @@ class SqlOutOfOrderEventStore(TenantStore):
             for row in rows
             for chat, body in row.body.items()
         ]
+
+    async def take_broadcasts(
+        self, addresses: Sequence[str], channel_id: ChannelId | None = None
+    ) -> list[Mapping[str, Any]]:
+        statement = (
+            early_events.delete()
+            .filter_by(tenant_id=self._tenant_id, kind="broadcast")
+            .where(early_events.c.body.has_any(literal(list(addresses), ARRAY(Text))))
+        )
+        if channel_id is not None:
+            statement = statement.filter_by(channel_id=channel_id)
+        bodies = await self._connection.scalars(statement.returning(early_events.c.body))
+        return [next(iter(by_address.values())) for by_address in bodies]
 
     async def forget(self, channel_id: ChannelId, *, older_than: timedelta) -> None:
         await self._connection.execute(

@@ -18,6 +18,7 @@ from commerce_agent.infrastructure.persistence.turns.step_outcomes import (
     IS_EMPTY_SEARCH,
     MISSED_QUERIES,
 )
+from shared.channels.events import BROADCAST_LIST
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import SHOWN_ACTIVITY
 
@@ -47,7 +48,7 @@ _ACTIVITY = f"""
                    '' AS key, 0::bigint AS value
             FROM messages WHERE tenant_id = :tenant AND conversation_id = c.id
               AND received_at >= c.since AND kind = 'message'
-              AND content -> '{EARLIER}' IS NULL
+              AND content -> '{EARLIER}' IS NULL AND content -> '{BROADCAST_LIST}' IS NULL
               AND content #>> '{{rating,comment}}' IS DISTINCT FROM ''  -- a bare rating is no chat
               AND {MET_SILENCE_SQL} IS NOT TRUE  -- nor is what asked nothing of the shop
             UNION ALL

@@ -47,6 +47,7 @@ from commerce_agent.infrastructure.persistence.turns.small_catalogue import (
 from llm_worker.domain.services.known_models import transcription_model
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL
+from shared.channels.events import BROADCAST_LIST
 from shared.persistence.driver.prepared import Prepared, Record
 from shared.persistence.tables import ACTIVITY
 
@@ -270,7 +271,7 @@ def _history(rows: Any) -> tuple[HistoryMessage, ...]:
             history.append(
                 HistoryMessage(by=by, text=text, at=at, quote=quote, picture=image, shows=shows)
             )
-        elif by == "broadcast":
+        elif by == "broadcast" or (text and BROADCAST_LIST in content):
             # staff wrote it, so its offers are facts that a reply may repeat
             history.append(HistoryMessage(by="platform", text=broadcast_note(at), at=at))
             history.append(HistoryMessage(by="staff", text=text, at=at))

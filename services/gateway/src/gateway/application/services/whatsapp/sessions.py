@@ -22,7 +22,7 @@ from shared.waha.errors import WahaRefused, WahaUnavailable
 from shared.waha.recent_chats import RecentChat, read_recent_chats
 from shared.waha.session_config import (
     WebhookTarget,
-    config_staying_offline,
+    config_for_mode,
     config_with_engine_events,
     config_with_webhook,
     new_config,
@@ -261,7 +261,7 @@ async def _configure(waha: WahaClient, number: _SessionContext) -> None:
 
     def completed(config: Mapping[str, Any]) -> Mapping[str, Any]:
         if number.channel.ai_mode is not None:
-            config = config_staying_offline(config, engine=engine) or config
+            config = config_for_mode(config, engine=engine) or config
         tenant_id = number.channel.tenant_id
         return config_with_engine_events(config, engine=engine, tenant_id=tenant_id) or config
 
