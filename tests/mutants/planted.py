@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from tests.mutants.callback_mutants import CALLBACKS
 from tests.mutants.delivery_mutants import SHIPPING
 from tests.mutants.edge_mutants import DOORS, TENANCY
+from tests.mutants.intake_mutants import INTAKE
 from tests.mutants.job_mutants import JOBS
 from tests.mutants.money.bank_line_mutants import BANK_LINES
 from tests.mutants.money.custom_line_mutants import CUSTOM_LINES
@@ -55,6 +56,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Delivery", SHIPPING),
     ("Custom tools", CUSTOM_TOOLS),
     ("Proposals", PROPOSALS),
+    ("Intake", INTAKE),
     ("Retention", RETENTION),
     ("Between tenants", TENANCY),
     ("Webhooks and other input", DOORS),

@@ -23,7 +23,7 @@ async def store(env, *webhooks):
 
 @pytest.mark.quick
 async def test_hers_changes_nothing_in_a_chat_that_waits(own_number):
-    await own_number.hears("ada nastar?", at=time.time() - 5)
+    await own_number.hears("ada nastar?")
     before = await own_number.conversation()
 
     await store(own_number, *(to_list(OFFER, BOTH, native_id="AC01") for _ in range(2)))
@@ -95,3 +95,15 @@ async def test_an_incoming_one_is_left_to_her(own_number, mode):
 
     await store(own_number, own_number.hooks.own("siap, 6 kg 168rb", at=time.time() + 30))
     assert (await own_number.conversation())["reading_due_at"] is not None
+
+
+@pytest.mark.parametrize(("mode", "is_ignored"), [("assist", False), (None, True)])
+async def test_a_linked_session_gets_lists_once_it_has_a_mode(own_number, gows, mode, is_ignored):
+    session = gows.sessions["default"]
+    session.config = {"ignore": {"groups": True, "broadcast": True}}
+    await own_number.db.execute("UPDATE channels SET ai_mode = $1", mode)
+
+    await own_number.enqueue("session.check", str(own_number.channel))
+    await own_number.drain()
+
+    assert session.config["ignore"] == {"groups": True, "broadcast": is_ignored}

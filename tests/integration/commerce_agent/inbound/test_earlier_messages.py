@@ -158,6 +158,7 @@ async def test_a_server_without_a_store_ends_the_wait(env, waha):
 
 async def test_a_hidden_address_that_only_a_message_named_is_read_with_codes_masked(env, waha):
     waha.remember(LID, old(env, "kode OTP 482913", chat=LID))
-    await env.hears("jadi pesan 2", chat=LID, alternate=CUSTOMER)
+    await env.deliver(env.hooks.message("jadi pesan 2", chat=LID, alternate=CUSTOMER))
+    await run(env, "inbox.waha")
     await run(env)
     assert await earlier(env) == ["kode OTP ••••••"]

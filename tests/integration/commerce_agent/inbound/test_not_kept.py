@@ -2,8 +2,6 @@
 
 import pytest
 
-from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
-from shared.kernel.errors import Invalid
 from tests.support.commerce.own_number.private_contacts import SECRET, tables_with
 from tests.support.fakes.waha_webhooks import CUSTOMER, SHOP, Webhooks, signed
 
@@ -80,12 +78,15 @@ async def test_a_code_is_stored_by_no_route(own_number, gows, table):
     assert await own_number.count("messages", "body LIKE '%••••••. JANGAN%'") == 4
 
 
-async def test_a_failed_event_keeps_its_words_but_not_its_code(own_number, monkeypatch):
-    async def refuse(*_):
-        raise Invalid
+async def test_a_failed_event_keeps_its_words_but_not_its_code(own_number):
+    await own_number.deliver(HOOKS.message(OTP))
+    claim = await own_number.claim("inbox.waha")
+    handler = own_number.container.messages
+    async with handler.uow(own_number.tenant) as uow:
+        await handler.give_up(uow, claim, "error")
+        await uow.commit()
 
-    monkeypatch.setattr(CustomerMessageIngestor, "take", refuse)
-    await receive(own_number, HOOKS.message(OTP), signed(HOOKS.message(OTP).body[:-9]))
+    await receive(own_number, signed(HOOKS.message(OTP).body[:-9]))
     assert await own_number.count("inbox_events", "state = 'parked' AND body LIKE '%OTP%'") == 2
     assert await tables_with(own_number.db, CODE) == []
 

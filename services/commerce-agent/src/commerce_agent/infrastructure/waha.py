@@ -55,9 +55,7 @@ class WahaChannelServer:
     async def state(self) -> SessionState:
         state = await self._client.status()
         lacks_events = self._completed_config(state) is not None
-        return SessionState(
-            status=state.status, phone=state.phone, lacks_events=lacks_events, lid=state.lid
-        )
+        return SessionState(status=state.status, phone=state.phone, lacks_events=lacks_events)
 
     async def is_too_old(self) -> bool:
         return (await self._client.version()).is_too_old

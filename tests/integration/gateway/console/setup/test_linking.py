@@ -208,3 +208,19 @@ async def test_a_wrong_number_is_refused_or_questioned(add, http, owner, gateway
 
     await http.post(TYPED, data=short | question, headers=owner)
     assert await private_addresses(gateway_db, shop) == {"628120000@c.us"}
+
+
+async def test_home_offers_to_erase_her_stored_own_chat(add, http, gateway_db, owner):
+    number = await add()
+    [[tenant, channel]] = await gateway_db.fetch(
+        "UPDATE channels SET phone = '+6281200000001' WHERE id = $1 RETURNING tenant_id, id",
+        number.id,
+    )
+    await rows.a_conversation(gateway_db, tenant, channel, address=BUYER)
+    notes = await rows.a_conversation(gateway_db, tenant, channel, address=SISTER)
+    erase = f"/console/customers/{notes.customer_id}/erase"
+    assert erase in (await http.get("/console/home", headers=owner)).text
+
+    await http.post(erase, data={"confirmed": "true"}, headers=owner)
+
+    assert "notes to yourself" not in (await http.get("/console/home", headers=owner)).text

@@ -11,6 +11,7 @@ from typing import Any, Final
 
 MASK: Final = "••••••"
 _CONTEXT_LENGTH: Final = 160
+_BANK_PIN_LENGTH: Final = 6
 _MAX_NUMBERS: Final = 200
 """Bounds the work for one text."""
 
@@ -30,9 +31,9 @@ _ISSUER: Final = (
     r"(?:whatsapp(?: business)?|wa|telegram|google|facebook|instagram|gojek|gopay|grab|ovo|dana)"
 )
 _CODE_NAME: Final = (
-    r"\b(?:otp|passcode|2fa|one[- ]time (?:password|pin|code)|(?:kode|sandi) sekali pakai"
+    r"\b(?:otp|passcode|2fa|m-?pin|one[- ]time (?:password|pin|code)|(?:kode|sandi) sekali pakai"
     r"|(?:kode|nomor) (?:verif(?:ikasi)?|keamanan|(?:au|o)tentikasi|otorisasi|aktivasi|login)"
-    r"|kode (?:rahasia|masuk|pemulihan|reset)"
+    r"|kode (?:rahasia|akses|pemulihan|reset|(?:masuk|konfirmasi) (?:anda|akun))"
     r"|(?:verification|security|log-?in|sign[- ]in|authentication|activation|reset) code"
     rf"|kode (?:konfirmasi )?{_ISSUER}|{_ISSUER} (?:confirmation )?code)(?:-?(?:nya|mu|ku))?\b"
 )
@@ -40,14 +41,21 @@ _FEW_WORDS: Final = r"(?: (?:[\w-]|\.(?=\w))+){0,4}"
 _LINK: Final = r"[\s:=,-]*$"
 _CLAUSE: Final = r"(?:[^.?!]|\.(?=\w| \d)){0,100}(?:\badalah|\byaitu|\bis|:)"
 # A pin is also an article, so only these words may stand between it and its digits.
-_PIN_WORD: Final = (
+_LOCKED_BY_PIN: Final = (
     rf"(?:{_ISSUER}|atm|kartu|debit|kredit|card|bank|(?:m-?|mobile )?banking|(?:m-?)?bca|bri|brimo"
-    r"|bni|bsi|mandiri|livin|shopeepay|rekening|akun|hp|brankas|transaksi|anda|kamu|saya|aku|ibu"
-    r"|mama|bapak|papa|ayah|nya|ku|mu|yang|baru|lama|sementara|adalah|itu|ini|ya|is|number|code)"
+    r"|bni|bsi|mandiri|livin|shopeepay|rekening|akun|hp|brankas|transaksi)(?:nya|ku|mu)?"
 )
-_AFTER_CODE_NAME: Final = _pattern(rf"{_CODE_NAME}(?:{_FEW_WORDS}|{_CLAUSE}){_LINK}")
-_DIRECTLY_AFTER_CODE_NAME: Final = _pattern(rf"{_CODE_NAME}(?: {_PIN_WORD})*{_LINK}")
-_AFTER_PIN: Final = _pattern(rf"\bm?pin(?:-?(?:nya|mu|ku))?(?: {_PIN_WORD})*{_LINK}")
+_PIN_WORD: Final = (
+    rf"(?:{_LOCKED_BY_PIN}|anda|kamu|saya|aku|ibu|mama|bapak|papa|ayah|punya|nya|ku|mu|yang|baru"
+    r"|lama|sementara|adalah|itu|ini|ya|is|number|code)"
+)
+_AFTER_CODE_NAME: Final = _pattern(
+    rf"(?:{_CODE_NAME}|\bpin {_LOCKED_BY_PIN})(?:{_FEW_WORDS}|{_CLAUSE}){_LINK}"
+)
+_DIRECTLY_AFTER_CODE_NAME: Final = _pattern(
+    rf"(?:{_CODE_NAME}|\bpin {_LOCKED_BY_PIN})(?: {_PIN_WORD})*\.?{_LINK}"
+)
+_AFTER_PIN: Final = _pattern(rf"\bpin(?:-?(?:nya|mu|ku))?(?: {_PIN_WORD})*{_LINK}")
 _AFTER_ANY_CODE: Final = _pattern(rf"\b(?:kode|code|pin)(?:nya|mu)?\b{_FEW_WORDS}{_LINK}")
 _BEFORE_CODE_NAME: Final = _pattern(
     rf"\s*(?:adalah|merupakan|sebagai|itu|ini|is|as)(?: [\w-]+){{0,3}} (?:{_CODE_NAME})"
@@ -56,7 +64,9 @@ _BEFORE_CODE_NAME: Final = _pattern(
 )
 _BEFORE_ANY_CODE: Final = _pattern(r"\s*(?:adalah kode|is your(?: \w+){0,2} code)\b")
 _WARNING: Final = _pattern(
-    r"\b(?:jangan|jgn)(?: pernah)? (?:di|mem)?(?:beri|bagi|sebar|kasih ta)|\brahasia"
+    r"\b(?:jangan|jgn)(?: pernah)? (?:di|mem)?(?:beri|bagi|sebar|kasih|bilang)\w*"
+    r"(?: [\w/]+){0,3} (?:kode|siapa|orang lain|pihak)|\b(?:bersifat |ini )rahasia|\brahasiakan"
+    r"|\bjangan di(?:bagikan|sebar)|\buntuk verifikasi(?: akun|[.!]|$)"
     r"|\b(?:do not|don.?t|never) (?:share|give|disclose)"
     r"|\b(?:berlaku(?: selama)?|valid for|expires in) \d+ (?:menit|minutes)"
 )
@@ -70,7 +80,7 @@ _AFTER_TRADE_WORD: Final = _pattern(
     rf"\b{_TRADE_WORD}(?:nya)?(?: (?:code|number|nomor|no|id|anda|saya|kamu|adalah|is))*\.?{_LINK}"
 )
 _BEFORE_TRADE_WORD: Final = _pattern(
-    r" ?(?:rb|ribu|rupiah|pcs|buah|biji|gram|gr|kg|ml)\b"
+    r" ?(?:rb|ribu|rupiah|pcs|buah|biji|gram|gr|kg|ml|per|ada|ready|masih)\b(?! berlaku)"
     rf"| (?:adalah kode|is your) {_TRADE_WORD}\b"
 )
 
@@ -100,8 +110,8 @@ def _is_code(text: str, number: re.Match[str]) -> bool:
         return False
     if _DIRECTLY_AFTER_CODE_NAME.search(before):
         return True
-    is_round = number[0].endswith("00")  # as the price of a pin is
-    if _AFTER_PIN.search(before) and not is_round:
+    is_price = number[0].endswith(("00", "50") if len(number[0]) < _BANK_PIN_LENGTH else "000")
+    if _AFTER_PIN.search(before) and not is_price:
         return True
     if _AFTER_TRADE_WORD.search(before):
         return False
