@@ -33,6 +33,7 @@ from shared.waha.identity import (
     push_name,
     read_id,
 )
+from shared.waha.quotes import with_post_author
 from shared.waha.raw_message import RawMessage, is_encrypted_edit, is_protocol_traffic
 from shared.waha.session_config import ENGINE_EVENT
 
@@ -123,6 +124,7 @@ def _message(context: _Context, payload: dict[str, Any]) -> events.ChannelEvent:
     if is_protocol_traffic(payload):
         return context.ignored("protocol")
     kind, body, content = read_content(payload)
+    content = with_post_author(content, payload, chat_target, context.me)
     quoted = content.get("quoted")
     return events.MessageEvent(
         session=context.session,

@@ -39,6 +39,13 @@ async def test_her_own_chat_is_stored_by_no_route(own_number, gows, chat):
     assert await own_number.count("messages") == await own_number.count("customers") == 1
 
 
+async def test_the_history_skips_the_hidden_address_that_the_session_names(own_number, gows):
+    gows.sessions["default"].me_lid = OWN_LID
+    gows.remember(OWN_LID, HOOKS.payload(SECRET, chat=OWN_LID, from_me=True))
+    await receive(own_number, HOOKS.session_status())
+    assert await tables_with(own_number.db, SECRET) == []
+
+
 async def test_gows_shows_her_hidden_address_as_the_sender(own_number):
     note = HOOKS.payload(SECRET, chat=OWN_LID, from_me=True)
     note["_data"]["Info"]["Sender"] = OWN_LID

@@ -55,7 +55,9 @@ class WahaChannelServer:
     async def state(self) -> SessionState:
         state = await self._client.status()
         lacks_events = self._completed_config(state) is not None
-        return SessionState(status=state.status, phone=state.phone, lacks_events=lacks_events)
+        return SessionState(
+            status=state.status, phone=state.phone, lacks_events=lacks_events, lid=state.lid
+        )
 
     async def is_too_old(self) -> bool:
         return (await self._client.version()).is_too_old

@@ -20,6 +20,7 @@ from commerce_agent.application.services.channels.secrets import (
     PREVIOUS_WEBHOOK_SECRET,
     ChannelSecrets,
 )
+from commerce_agent.application.services.conversations.masking import mask_event
 from commerce_agent.application.services.inbound.address_changes import follow_address_change
 from commerce_agent.application.services.inbound.broadcast_lists import (
     file_with_recipient,
@@ -29,7 +30,6 @@ from commerce_agent.application.services.inbound.customer_messages import (
     CustomerMessageIngestor,
     effective_sent_at,
 )
-from commerce_agent.application.services.inbound.masking import mask_event
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.number_state import (
     apply_account_event,

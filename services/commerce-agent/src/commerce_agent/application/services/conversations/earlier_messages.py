@@ -17,7 +17,7 @@ from commerce_agent.application.ports.conversations.message_store import (
     NewMessage,
 )
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
-from commerce_agent.application.services.inbound.masking import mask_event
+from commerce_agent.application.services.conversations.masking import mask_event
 from commerce_agent.application.tasks import earlier_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState

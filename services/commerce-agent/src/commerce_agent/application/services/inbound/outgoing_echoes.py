@@ -15,6 +15,7 @@ from commerce_agent.application.services.conversations.assisted_chats import app
 from commerce_agent.application.services.conversations.earlier_messages import (
     request_earlier_messages,
 )
+from commerce_agent.application.services.conversations.masking import mask_event
 from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import recognise_auto_reply
@@ -24,7 +25,6 @@ from commerce_agent.application.services.inbound.customer_messages import (
     effective_sent_at,
     open_conversation,
 )
-from commerce_agent.application.services.inbound.masking import mask_event
 from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
 )

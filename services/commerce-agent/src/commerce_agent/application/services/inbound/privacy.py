@@ -4,7 +4,11 @@ from collections.abc import Sequence
 from typing import Final
 
 from commerce_agent.application.ports.inbound import InboxState, ReceivedEvent
-from commerce_agent.application.services.inbound.masking import TextEvent, mask_event, mask_webhook
+from commerce_agent.application.services.conversations.masking import (
+    TextEvent,
+    mask_event,
+    mask_webhook,
+)
 from commerce_agent.application.services.inbound.result import IngestResult, overall_result
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from sqlalchemy import DateTime, and_, case, func, or_, select, text, tuple_
 
-from commerce_agent.application.services.inbound.masking import mask_event
+from commerce_agent.application.services.conversations.masking import mask_event
 from commerce_agent.domain.services.inbound.alias_rules import needs_look_up
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.customers.private_contacts import (
