@@ -86,7 +86,12 @@ async def test_nothing_of_a_private_chat_is_kept(waha_env):
 async def test_a_typed_number_stays_private_under_a_bare_hidden_address(waha_env):
     await make_private(waha_env.chat_env)
     waha_env.waha.lids[HIDDEN] = CUSTOMER
+    waha_env.waha.sessions["default"].status = "STARTING"  # which refuses the lookup
     await receive(waha_env.chat_env, HOOKS.message(SECRET, chat=HIDDEN))
+    assert await waha_env.chat_env.count("messages") == 0
+
+    waha_env.waha.sessions["default"].status = "WORKING"
+    await receive(waha_env.chat_env)
     assert await tables_with(waha_env.chat_env.db, SECRET) == []
 
 

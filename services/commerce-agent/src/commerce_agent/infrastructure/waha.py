@@ -34,7 +34,7 @@ from shared.security.outbound import open_client
 from shared.waha.client import SessionState as WahaSessionState
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
-from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
+from shared.waha.errors import WahaRefused, WahaTooOld, WahaUnauthorized, WahaUnavailable
 from shared.waha.identity import native_of
 from shared.waha.parsing import parse_message
 from shared.waha.session_config import config_for_mode, config_with_engine_events
@@ -85,7 +85,10 @@ class WahaChannelServer:
     async def address_of_lid(self, lid: str) -> str | None:
         try:
             return await self._client.phone_of_lid(lid)
-        except WahaRefused:
+        except WahaRefused as error:
+            # The session is down. "Unknown" would let a private contact's message be stored.
+            if error.data.get("status") == 422 and not isinstance(error, WahaTooOld):
+                raise WahaUnavailable(error.detail) from error
             return None  # this engine cannot resolve LIDs
 
     async def other_address(self, address: str) -> str | None:
