@@ -4,12 +4,40 @@ from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import Mutant
 
 _QUESTIONS = "tests/integration/gateway/work/test_proposal_questions.py"
+_FILES = "tests/integration/commerce_agent/proposals/test_posts_and_files.py"
 _ANY_ORDER = (
     "tests/integration/gateway/bank_feeds/test_money_properties.py"
     "::test_cards_lines_and_cash_count_once_in_any_order"
 )
 
 PROPOSALS = (
+    Mutant(
+        name="photo-grants-a-claim",
+        breaks="the shop's photo backs a price that only the customer names",
+        file=f"{AGENT}/domain/services/proposals/terms.py",
+        old="if is_pictured and (is_no_less or not of_customer(naming)):",
+        new="if is_pictured:",
+        tests=(f"{_FILES}::test_her_photo_does_not_grant_the_customers_price",),
+        says="assert",
+    ),
+    Mutant(
+        name="hidden-chat-is-transcribed",
+        breaks="a voice note of a one-sided chat reaches the transcriber",
+        file=f"{AGENT}/application/services/inbound/voice_notes.py",
+        old="note and await may_reach_model(uow, conversation)",
+        new="note",
+        tests=(f"{_FILES}::test_files_of_a_one_sided_chat_wait_for_its_first_reading",),
+        says="assert",
+    ),
+    Mutant(
+        name="spoken-code-is-stored",
+        breaks="a one-time code stays in a transcript",
+        file=f"{AGENT}/application/services/inbound/voice_notes.py",
+        old="masks_codes = await is_mode_chosen(uow, conversation)",
+        new="masks_codes = False",
+        tests=(f"{_FILES}::test_a_spoken_code_is_masked",),
+        says="assert",
+    ),
     Mutant(
         name="proposal-doubles-a-sale",
         breaks="a proposal is accepted although staff have not seen a similar order",

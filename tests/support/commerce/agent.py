@@ -31,6 +31,7 @@ from shared.config.settings import HttpSettings, LlmSettings, PlatformSettings, 
 from shared.health.service_failures import service_watch
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
+from shared.media.folder import MediaFolder
 from shared.messaging.platform import open_queue_runtime
 from shared.security.crypto import KeyRing
 from tests.support import rows
@@ -136,6 +137,7 @@ def open_shop(
                         caller=caller,
                         executors=agent.executors,
                         products=SqlProductQueries(work.database),
+                        media=MediaFolder(media_dir),
                     ),
                     **(resources or {}),
                 ),

@@ -238,11 +238,11 @@ async def test_a_voice_note_waits_until_the_ai_mode_lets_a_model_read(open_chat,
         await customer.chat_env.set_mode("assist", awaits_private_contacts=True)
         await customer.sends(voice_note("halo"))
         await customer.run("message.file")
-        assert await customer.run("message.transcribe") == "postponed"
+        assert await customer.run("message.transcribe") == "done"
         assert server.forms == []
 
-        await customer.chat_env.set_mode("assist", awaits_private_contacts=False)
-        await customer.chat_env.db.jump(61)
+        await customer.chat_env.set_mode("answer", awaits_private_contacts=False)
+        await customer.run("conversation.clock")
         await customer.run("message.transcribe")
         assert await customer.transcript() == {"text": "halo"}
 

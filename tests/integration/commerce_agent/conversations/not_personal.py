@@ -23,6 +23,7 @@ COLUMNS = {
     "message_charges": "pricing",
     "messages": "content_type",
     "proposals": "kind status",
+    "file_readings": "content_type reason",
     "notes": "author",
     "order_lines": "price_kind sku unit pack_sku options",
     "orders": "number currency charges included_charges refunds replaces_number shown_digest"

@@ -28,7 +28,7 @@ NOT_AUDITED = {
     "message_anomalies", "notes", "participants", "sends", "follow_ups", "turns", "turn_steps",
     "broadcasts", "broadcast_recipients", "simulator_customers", "simulator_messages", "lost_sales",
     "ai_tests", "ai_test_runs", "ai_test_results",
-    "reply_corrections", "proposals",
+    "reply_corrections", "proposals", "file_readings",
     # everyday work and content, with no effect on access or money
     "labels", "quick_replies", "search_synonyms", "whatsapp_templates",
     "push_subscriptions", "knowledge_entries", "knowledge_passages", "knowledge_questions",

@@ -4,6 +4,9 @@ import pytest
 
 from commerce_agent.domain.services.text.message_text import text_for_agent
 from shared.waha.contents import read_content
+from shared.waha.parsing import parse_event
+from tests.support.commerce.own_number.posts import GROUP, STATUS, quoting
+from tests.support.fakes.waha_webhooks import Webhooks
 
 THUMBNAIL = "/9j/4AAQ"
 AD = {"title": "Gamis [promo]", "body": "Crinkle", "thumbnail": THUMBNAIL}
@@ -80,3 +83,23 @@ def test_a_quoted_view_once_photo_is_not_fetched():
     _, _, content = read_content({"body": "ini", "replyTo": {"id": "V1", "_data": quoted}})
 
     assert content == {"quoted": {"id": "V1", "text": None}}
+
+
+@pytest.mark.parametrize(
+    ("author", "source", "own_lid", "is_own"),
+    [
+        ("77000000001@lid", GROUP, "77000000001@lid", True),
+        ("77000000002@lid", GROUP, "77000000001@lid", False),
+        ("77000000002@lid", STATUS, "77000000001@lid", False),
+        ("77000000001@lid", STATUS, None, True),
+        ("77000000001@lid", GROUP, None, False),
+        ("55000000001@lid", STATUS, None, False),
+    ],
+)
+def test_the_author_of_a_post_may_be_named_by_a_lid(author, source, own_lid, is_own):
+    quote = quoting("puding 8rb", author=author, source=source)
+    webhook = Webhooks(engine="GOWS", me_lid=own_lid).message(
+        "mau", chat="55000000001@lid", **quote
+    )
+
+    assert parse_event(webhook.body).content["quoted"]["own_post"] is is_own

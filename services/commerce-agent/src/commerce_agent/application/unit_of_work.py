@@ -39,7 +39,11 @@ from commerce_agent.application.ports.payments.stores import (
     ReconciliationStore,
     UnmatchedProofStore,
 )
-from commerce_agent.application.ports.readings import ReadingFacts, TranscriptStore
+from commerce_agent.application.ports.readings import (
+    FileReadingStore,
+    ReadingFacts,
+    TranscriptStore,
+)
 from commerce_agent.application.ports.restore_review import RestoreReviewStore
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
 from commerce_agent.application.ports.turns.store import JournalEntry, TurnSnapshotReader, TurnStore
@@ -138,6 +142,7 @@ class UnitOfWork(Protocol):
     whatsapp_templates: WhatsAppTemplateRepository
     turns: TurnStore
     reading_facts: ReadingFacts
+    file_readings: FileReadingStore
     transcripts: TranscriptStore
     turn_snapshots: TurnSnapshotReader
     inbox: Inbox

@@ -11,7 +11,11 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalContent
 from commerce_agent.domain.entities.proposals.proposal import Proposal
-from commerce_agent.domain.services.proposals.transcript import TranscriptLine
+from commerce_agent.domain.services.proposals.transcript import (
+    LineFile,
+    TranscriptLine,
+    UnreadReason,
+)
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProposalId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId
@@ -65,6 +69,8 @@ class Reading:
     """The proposals that no longer hold, each with the one that takes its place."""
     handed_over: Mapping[OrderId, TranscriptLine] = field(default_factory=dict)
     """The recorded orders whose goods the customer has, each with the message that shows it."""
+    unseen_pictures: Mapping[UUID, UnreadReason] = field(default_factory=dict)
+    """The messages whose stored picture the model did not get."""
     cancelled: Sequence[Order] = ()
     """The recorded orders that the chat has called off. Only staff cancel them."""
     needs_no_reply: bool = False
@@ -106,6 +112,24 @@ class ReadingFacts(Protocol):
 
     async def failed_chats(self) -> Mapping[ConversationId, int]:
         """Return the chats whose last reading failed, with their ``failed_readings``."""
+        ...
+
+
+class FileReadingStore(Protocol):
+    """The files that a chat's last reading met, each with the reason if it stayed unread."""
+
+    async def replace(
+        self, conversation_id: ConversationId, files: Mapping[UUID, LineFile]
+    ) -> None:
+        """Store the files by message. One that was seen or checked before stays so."""
+        ...
+
+    async def find_chat_missing(self, message_id: UUID) -> ConversationId | None:
+        """Return the message's chat if it was read without the message's file."""
+        ...
+
+    async def mark_checked(self, conversation_id: ConversationId, *, until: datetime) -> None:
+        """Note that staff have looked at the files that were unread by then."""
         ...
 
 

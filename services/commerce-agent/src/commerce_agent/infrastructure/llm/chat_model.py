@@ -63,8 +63,13 @@ class ChatModel:
         language: str,
         time_left: Callable[[], timedelta],
         build: Callable[..., list[BaseMessage]] = build_messages,
+        pictures: Sequence[str] | None = None,
     ) -> None:
-        """``build`` makes the prompt, from the arguments of `build_messages`."""
+        """``build`` makes the prompt, from the arguments of `build_messages`.
+
+        ``pictures`` are the paths of the images to show, instead of the customer's latest.
+        """
+        self._pictures = pictures
         self._build = build
         self._turn = turn
         self._journal = journal
@@ -128,6 +133,11 @@ class ChatModel:
             await self._journal.record_response(with_usage(attempts, empty_step))
         return NoCompletion(fault)
 
+    async def _load_images(self) -> dict[str, str]:
+        if self._pictures is None:
+            return await self._images.load(self._turn.history, self._journal.steps)
+        return await self._images.load_paths(self._pictures)
+
     async def _call(
         self, overview: str, tools: list[dict[str, Any]], attempts: list[Attempt], history: int
     ) -> ModelReply:
@@ -142,7 +152,7 @@ class ChatModel:
         if not turn.allows_demo_model:
             chain = tuple(config for config in chain if not config.provider.is_offline)
         sees = any(config.sees_images for config in chain)
-        if sees and (images := await self._images.load(turn.history, steps)):
+        if sees and (images := await self._load_images()):
             messages = build(pictures=images)
         return await self._caller.call_recorded(
             chain,

@@ -41,9 +41,12 @@ class InputImages:
         self, history: Sequence[HistoryMessage], steps: Sequence[JournalStep]
     ) -> dict[str, str]:
         """Return the latest images as ``data:`` URLs, by storage path."""
-        latest = images_in_view(history, steps)
-        for path in latest:
+        return await self.load_paths(images_in_view(history, steps))
+
+    async def load_paths(self, paths: Sequence[str]) -> dict[str, str]:
+        """Return these images as ``data:`` URLs, without those that are gone or damaged."""
+        for path in paths:
             if path not in self._urls:
                 image = await self._files.find(path) if self._files else None
                 self._urls[path] = await data_url(image) if image else None
-        return {path: url for path in latest if (url := self._urls[path])}
+        return {path: url for path in paths if (url := self._urls[path])}

@@ -31,7 +31,11 @@ from commerce_agent.application.ports.payments.stores import (
     ReconciliationStore,
     UnmatchedProofStore,
 )
-from commerce_agent.application.ports.readings import ReadingFacts, TranscriptStore
+from commerce_agent.application.ports.readings import (
+    FileReadingStore,
+    ReadingFacts,
+    TranscriptStore,
+)
 from commerce_agent.application.ports.restore_review import RestoreReviewStore
 from commerce_agent.application.ports.turns.shop_agent import (
     Effect,
@@ -151,6 +155,7 @@ from commerce_agent.infrastructure.persistence.payments.repository import (
     SqlPaymentRepository,
 )
 from commerce_agent.infrastructure.persistence.price_lists import SqlPriceListRepository
+from commerce_agent.infrastructure.persistence.proposals.file_readings import SqlFileReadingStore
 from commerce_agent.infrastructure.persistence.proposals.reading_facts import SqlReadingFacts
 from commerce_agent.infrastructure.persistence.proposals.repository import SqlProposalRepository
 from commerce_agent.infrastructure.persistence.proposals.transcripts import SqlTranscriptStore
@@ -252,6 +257,7 @@ class SqlUnitOfWork:
     )
     turns: LazyStore[TurnStore] = tenant_store(SqlTurnStore)
     reading_facts: LazyStore[ReadingFacts] = tenant_store(SqlReadingFacts)
+    file_readings: LazyStore[FileReadingStore] = tenant_store(SqlFileReadingStore)
     transcripts: LazyStore[TranscriptStore] = tenant_store(SqlTranscriptStore)
     turn_snapshots: LazyStore[TurnSnapshotReader] = tenant_store(SqlTurnSnapshotReader)
     inbox: LazyStore[Inbox] = LazyStore(lambda unit: SqlInbox(unit.tx))

@@ -51,7 +51,7 @@ from gateway.interface.console.money import (
 from gateway.interface.console.orders import cod_refund, refund_items
 from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.pricing import order_adjustments, rates, tax
-from gateway.interface.console.proposals import hand_overs, personal_chats
+from gateway.interface.console.proposals import hand_overs, personal_chats, unread_files
 from gateway.interface.console.proposals import routes as proposal_routes
 from gateway.interface.console.returns import routers as return_routers
 from gateway.interface.console.settings import (
@@ -202,6 +202,7 @@ def include_routes(app: FastAPI) -> None:
         proposal_routes.router,
         hand_overs.router,
         personal_chats.router,
+        unread_files.router,
         price_lists.router,
         tax.router,
         rates.router,

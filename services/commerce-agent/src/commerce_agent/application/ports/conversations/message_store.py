@@ -115,6 +115,7 @@ class PendingAttachment:
     filename: str | None
     is_customer_voice_note: bool = False
     """False if the customer is blocked."""
+    is_staff_voice_note: bool = False
     proof_from: CustomerId | None = None
     """The customer who sent it, if it is a photo or a document and they are not blocked."""
     caption: str = ""
@@ -130,6 +131,7 @@ class PendingVoiceNote:
     native_id: str
     path: str
     mimetype: str
+    is_from_customer: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -289,6 +291,8 @@ class MessageStore(Protocol):
     ) -> Sequence[PendingMessage]:
         """Return the customer's last messages, oldest first. ``None`` means the unanswered ones."""
         ...
+
+    async def conversation_of(self, message_id: MessageId) -> ConversationId | None: ...
 
     async def has_file(self, message_id: MessageId, path: str) -> bool:
         """Check whether the message exists and still has this file."""

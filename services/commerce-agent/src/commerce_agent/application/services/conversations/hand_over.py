@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
+from commerce_agent.application.services.conversations.held_files import release_files
 from commerce_agent.application.services.notifications.confirmations import announce_placed
 from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.application.tasks import deal_task, turn_task
@@ -52,6 +53,7 @@ async def return_conversation(
     if was_assisted:
         await _leave_old_messages(uow, conversation, tenant, at)
     if await uow.messages.first_waiting_since(conversation.id) is not None:
+        await release_files(uow, await uow.messages.recent_from_customer(conversation.id, None))
         morning = await _morning_for(uow, conversation, tenant, at) if actor == PLATFORM else None
         if morning is not None:
             conversation.count_unanswered_from(morning)

@@ -1,6 +1,6 @@
 """Chat attachments: downloaded from the channel and saved in the shop's media store."""
 
-from base64 import b64decode
+from base64 import b64decode, b64encode
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
@@ -12,6 +12,12 @@ from commerce_agent.application.ports.channels import AdImages, ChannelFiles, Fi
 from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.payments.receipt_reader import ReceiptReader
+from commerce_agent.application.services.conversations.assisted_chats import (
+    is_mode_chosen,
+    may_reach_model,
+)
+from commerce_agent.application.services.conversations.held_files import lock_chat_of
+from commerce_agent.application.services.inbound.late_files import read_again_if_missed
 from commerce_agent.application.services.payments.escalations import escalate_unfiled_proof
 from commerce_agent.application.services.payments.proof_filing import (
     DIGEST,
@@ -24,8 +30,7 @@ from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.payments.proof import ReceiptReading
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.events.conversation_events import MessageChanged
-from commerce_agent.domain.services.ai_modes import may_model_read
-from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
+from commerce_agent.domain.services.text.message_text import IS_PREVIEW, PAYMENT_PROOF
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.kernel.errors import Invalid, Unavailable
 from shared.kernel.ids import TenantId
@@ -113,6 +118,7 @@ class AttachmentDownloader:
                 await uow.commit()
                 return
             channel = await uow.channels.get(found.channel_id)
+            wants_transcript = await self._wants_transcript(uow, tenant, message_id, found)
         try:
             data = await self._fetch(tenant, channel, found)
             metadata = await store_attachment(
@@ -125,8 +131,12 @@ class AttachmentDownloader:
                 raise
             metadata = {"problem": outage.code}
         is_image = metadata.get("type") == "image"
+        if is_image and found.quoted and found.quoted.get("thumbnail") == b64encode(data).decode():
+            metadata[IS_PREVIEW] = True
         reading = await self._read_receipt(tenant, found, data) if is_image else None
         async with self.uow(claim.tenant_id) as uow:
+            if is_image:
+                await read_again_if_missed(uow, message_id)
             if "path" in metadata and await _file_as_proof(
                 uow, message_id, data, metadata, reading
             ):
@@ -139,13 +149,24 @@ class AttachmentDownloader:
             elif is_image and (found.proof_from or found.quoted is not None):
                 if not (reading and reading.is_receipt):
                     await schedule_matching(uow, message_id)
-            elif (found.is_customer_voice_note and _has_sound(metadata)) and (
-                self.transcribes or await uow.turn_snapshots.accepts_audio(tenant.llm_config_name)
-            ):
+            elif wants_transcript and _has_sound(metadata):
                 await schedule_transcription(uow, message_id)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         await self.announcements.conversation_changed(claim.tenant_id, found.conversation_id)
+
+    async def _wants_transcript(
+        self, uow: UnitOfWork, tenant: Tenant, message_id: MessageId, found: PendingAttachment
+    ) -> bool:
+        """Check for a voice note that can be transcribed. Only a reading needs those of staff."""
+        if found.is_staff_voice_note:
+            conversation = await lock_chat_of(uow, message_id)
+            is_wanted = conversation is not None and await is_mode_chosen(uow, conversation)
+        else:
+            is_wanted = found.is_customer_voice_note
+        return is_wanted and (
+            self.transcribes or await uow.turn_snapshots.accepts_audio(tenant.llm_config_name)
+        )
 
     async def _fetch(self, tenant: Tenant, channel: Channel, found: PendingAttachment) -> bytes:
         """Download an attachment, or a quoted image from the best of its sources that works."""
@@ -168,11 +189,10 @@ class AttachmentDownloader:
             return None
         async with self.uow(tenant.id) as uow:
             sees = await uow.turn_snapshots.accepts_images(tenant.llm_config_name)
-            if not (sees and await expects_proof(uow, found.proof_from)):
+            conversation = await uow.conversations.find(found.conversation_id) if sees else None
+            if conversation is None or not await may_reach_model(uow, conversation):
                 return None
-            channel = await uow.channels.get(found.channel_id)
-            customer = await uow.customers.find(found.proof_from)
-            if customer is None or not may_model_read(channel, customer):
+            if not await expects_proof(uow, found.proof_from):
                 return None
             recent = await uow.messages.recent_from_customer(found.conversation_id, _HOUR)
         if sum("file" in each.content for each in recent) >= _MAX_READINGS_PER_HOUR:

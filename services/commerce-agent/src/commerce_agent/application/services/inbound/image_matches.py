@@ -4,6 +4,8 @@ from dataclasses import dataclass
 from uuid import UUID
 
 from commerce_agent.application.ports.image_matching import ImageMatcher
+from commerce_agent.application.services.conversations.assisted_chats import may_reach_model
+from commerce_agent.application.services.conversations.held_files import HELD_BACK, lock_chat_of
 from commerce_agent.application.services.payments.proof_filing import dismiss_product_photo
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.services.text.message_text import image_of_message
@@ -26,6 +28,12 @@ class ImageMatching:
         """Compare one image with the catalogue. Raises `ClaimLost`, `Unavailable`."""
         message_id = MessageId(UUID(claim.key))
         async with self.uow(claim.tenant_id) as uow:
+            conversation = await lock_chat_of(uow, message_id)
+            if conversation and not await may_reach_model(uow, conversation):
+                await uow.messages.add_content(message_id, {SHOWS: HELD_BACK})
+                uow.tx.finish_with_commit(claim)
+                await uow.commit()
+                return
             message = (await uow.messages.present([message_id])).get(message_id)
         path = message and image_of_message(message.content_type, message.content)
         image = await ShopMedia(self.store, claim.tenant_id).find(path) if path else None

@@ -1,4 +1,4 @@
-"""Transcription of customers' voice notes.
+"""Transcription of customers' voice notes, and of staff's in a chat with a mode.
 
 The message's ``content["transcript"]`` is ``{"pending": True}`` while its task exists, and then
 holds the ``text`` or a ``problem``.
@@ -25,20 +25,22 @@ from commerce_agent.application.ports.inbound import (
     TranscriptionRefused,
 )
 from commerce_agent.application.services.conversations.assisted_chats import (
-    ChatHiddenFromModels,
-    require_model_may_read,
+    is_mode_chosen,
+    may_reach_model,
 )
+from commerce_agent.application.services.conversations.held_files import HELD_BACK, lock_chat_of
+from commerce_agent.application.services.inbound.late_files import read_again_if_missed
 from commerce_agent.application.services.inbound.stop_requests import apply_voice_stop_request
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.events.conversation_events import MessageChanged
+from commerce_agent.domain.services.inbound.one_time_codes import mask_codes
 from commerce_agent.domain.services.text.silence import is_silence
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.health.service_calls import UNWATCHED, OutsideService, ServiceCall, ServiceWatch
 from shared.kernel.ids import ConversationId, TenantId
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
-from shared.messaging.port import Claim, Postpone
+from shared.messaging.port import Claim
 
 log = structlog.get_logger()
 
@@ -46,9 +48,6 @@ MAX_AUDIO_BYTES: Final = 5_000_000
 _MAX_TRANSCRIPT_LENGTH: Final = 4096
 _RETRY_WINDOW: Final = timedelta(seconds=15)
 """Short, because the customer is waiting for an answer."""
-_HIDDEN_RETRY_DELAY: Final = timedelta(minutes=1)
-_HIDDEN_RETRY_WINDOW: Final = timedelta(hours=2)
-"""The longest time that a voice note waits for the owner to choose her private contacts."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,28 +70,26 @@ class VoiceNoteTranscription:
         Raises:
             ClaimLost: another worker took over the task.
             TranscriberUnavailable: the task is retried.
-            Postpone: no model may read the chat yet.
         """
         message_id = MessageId(UUID(claim.key))
         async with self.uow(claim.tenant_id) as uow:
+            conversation = await lock_chat_of(uow, message_id)
             note = await uow.messages.pending_voice_note(message_id)
-            if note is None:
+            if not (conversation and note and await may_reach_model(uow, conversation)):
+                await _save(uow, message_id, HELD_BACK)
                 uow.tx.finish_with_commit(claim)
                 await uow.commit()
                 return
+            masks_codes = await is_mode_chosen(uow, conversation)
         try:
-            async with self.uow(claim.tenant_id) as uow:
-                await require_model_may_read(uow, note.conversation_id)
             transcript = await self._transcribe(claim.tenant_id, note)
-        except (ChatHiddenFromModels, ConversationNotFound) as error:  # a merge moves the note
-            if claim.age < _HIDDEN_RETRY_WINDOW:
-                raise Postpone(_HIDDEN_RETRY_DELAY) from error
-            transcript = {"problem": error.code}
         except (TranscriberUnavailable, TranscriptionRefused) as error:
             log.warning("transcription_failed", message_id=claim.key, cause=str(error))
             if isinstance(error, TranscriberUnavailable) and claim.age < _RETRY_WINDOW:
                 raise
             transcript = {"problem": error.code}
+        if masks_codes and "text" in transcript:
+            transcript = {"text": mask_codes(transcript["text"])}
         async with self.uow(claim.tenant_id) as uow:
             await _save(uow, message_id, transcript)
             uow.tx.finish_with_commit(claim)
@@ -133,7 +130,10 @@ async def _save(uow: UnitOfWork, message_id: MessageId, transcript: dict[str, st
     note = await uow.messages.pending_voice_note(message_id)
     if note is None:
         return
-    await apply_voice_stop_request(uow, message_id, note, transcript.get("text"))
+    if "text" in transcript:
+        await read_again_if_missed(uow, message_id)
+    if note.is_from_customer:
+        await apply_voice_stop_request(uow, message_id, note, transcript.get("text"))
     await uow.messages.save_transcript(message_id, transcript)
     uow.tx.record(
         MessageChanged(

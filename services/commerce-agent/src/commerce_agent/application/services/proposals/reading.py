@@ -24,6 +24,7 @@ from commerce_agent.application.services.model_health.outage import (
     record_outage,
     suspect_model,
 )
+from commerce_agent.application.services.proposals.files import prepare_files, record_files
 from commerce_agent.application.services.proposals.recaps import (
     is_of_recap,
     propose_recap,
@@ -108,6 +109,9 @@ class ReadingService:
                 await uow.commit()
                 return
             chat, version = await self._load(uow, conversation, claim)
+            if delay := await prepare_files(uow, chat):
+                await uow.commit()
+                raise Postpone(delay)
         chat = await self._with_books(chat, conversation.customer_id)
 
         try:
@@ -243,6 +247,8 @@ class ReadingService:
                 stored = await uow.proposals.of_conversation(conversation.id)
                 if _ChatVersion.of(conversation, stored) == version:
                     await renew_proposals(uow, conversation, chat, stored, reading)
+                    if reading is not None:
+                        await record_files(uow, chat, reading)
                     is_cut = len(chat.transcript) >= _MAX_BACKLOG_LINES
                     if reading is not None and (reading.is_incomplete or is_cut):
                         await _report_incomplete(uow, chat, self.public_url)

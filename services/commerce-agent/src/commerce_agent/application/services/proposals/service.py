@@ -4,6 +4,7 @@ import random
 from collections.abc import Callable, Mapping
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Unpack
 from uuid import UUID
 
@@ -44,7 +45,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
 )
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import ConversationId, TenantId
 from shared.kernel.money import Money
 
 
@@ -122,6 +123,15 @@ class ProposalService:
                 return await booking.book(review, content, method, acceptance)
             case ProposedReply():
                 return await self._send(review.proposal, content, acceptance)
+
+    async def mark_files_checked(
+        self, tenant_id: TenantId, conversation_id: ConversationId, *, until: datetime
+    ) -> None:
+        """Stop listing a chat's files that were unread by then. Raises `ConversationNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            conversation = await uow.conversations.get(conversation_id)
+            await uow.file_readings.mark_checked(conversation.id, until=until)
+            await uow.commit()
 
     async def dismiss(
         self,

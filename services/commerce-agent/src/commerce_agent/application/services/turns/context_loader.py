@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
+from commerce_agent.application.ports.conversations.message_store import PendingMessage
 from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, Draft
 from commerce_agent.application.ports.turns.store import (
     CachedHistory,
@@ -13,6 +14,7 @@ from commerce_agent.application.ports.turns.store import (
     TurnSnapshot,
 )
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
+from commerce_agent.application.services.conversations.held_files import pending_since
 from commerce_agent.application.services.model_health.outage import (
     hand_over_or_pause,
     leave_to_staff,
@@ -208,9 +210,10 @@ class TurnContextLoader:
             await self.prompts.put(self.claim.tenant_id, conversation_id, context.remembered)
 
 
-def _waited(conversation: Conversation, sent_at: datetime, now: datetime) -> timedelta:
+def _waited(conversation: Conversation, message: PendingMessage, now: datetime) -> timedelta:
     """Count from a message's arrival if that was later, as after an outage."""
-    return now - max(sent_at, conversation.first_unanswered_at or sent_at)
+    since = pending_since(message)
+    return now - max(since, conversation.first_unanswered_at or since)
 
 
 def _is_file_pending(conversation: Conversation, snapshot: TurnSnapshot) -> bool:
@@ -220,7 +223,7 @@ def _is_file_pending(conversation: Conversation, snapshot: TurnSnapshot) -> bool
         may_be_read = message.content_type in ("image", "document")
         is_loading = may_be_read and "media" in content and "file" not in content
         is_pending = is_loading or QUOTED_MEDIA in content or "pending" in content.get(SHOWS, ())
-        if is_pending and _waited(conversation, message.sent_at, snapshot.now) < _FILE_WAIT:
+        if is_pending and _waited(conversation, message, snapshot.now) < _FILE_WAIT:
             return True
     return False
 
@@ -230,7 +233,7 @@ def _is_transcript_pending(conversation: Conversation, snapshot: TurnSnapshot) -
     for message in snapshot.waiting:
         if message.content_type != "voice" or "media" not in message.content:
             continue
-        waited = _waited(conversation, message.sent_at, snapshot.now)
+        waited = _waited(conversation, message, snapshot.now)
         if "file" not in message.content and waited < _VOICE_DOWNLOAD_WAIT:
             return True
         if "pending" in message.content.get(TRANSCRIPT, ()) and waited < _TRANSCRIPT_WAIT:

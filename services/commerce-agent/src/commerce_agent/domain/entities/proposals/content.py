@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 from typing import ClassVar, TypeAlias
+from uuid import UUID
 
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
@@ -89,6 +90,8 @@ class ProposedOrder:
     """The same sale with a lower price or credit that only the customer claims. Staff are asked."""
     is_called_off: bool = False
     """True if only the customer has called it off. Staff are asked."""
+    source_ids: tuple[UUID, ...] = ()
+    """The pictures, voice notes and quoted posts that give an amount which code cannot prove."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -114,6 +117,8 @@ class ProposedPayment:
     """True if what its order does not take is for something that the books lack."""
     is_called_off: bool = False
     """True if only the customer has taken it back. Staff are asked."""
+    source_ids: tuple[UUID, ...] = ()
+    """The pictures, voice notes and quoted posts that give an amount which code cannot prove."""
 
     @property
     def is_question(self) -> bool:

@@ -10,6 +10,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposalContent,
     ProposedOrder,
     ProposedPayment,
+    ProposedReply,
 )
 from commerce_agent.domain.events.proposal_events import (
     ProposalAnswered,
@@ -142,6 +143,11 @@ class Proposal(Aggregate):
         if not isinstance(content, ProposedPayment):
             return isinstance(content, ProposedOrder) and content.is_called_off
         return content.is_question or content.order_id is None
+
+    @property
+    def source_ids(self) -> tuple[UUID, ...]:
+        """The messages against which staff check its amounts."""
+        return () if isinstance(self.content, ProposedReply) else self.content.source_ids
 
     def sets_total_of(self, order_id: UUID | None) -> bool:
         """Check for a proposed order that has this id, or that changes this order."""

@@ -4,9 +4,10 @@ A model judges what a message means. These rules check only its author, its plac
 its numbers. The errors are written for the model, which may correct its proposal.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Sequence, Set
 from decimal import Decimal
 from itertools import takewhile
+from uuid import UUID
 
 from commerce_agent.domain.entities.proposals.content import ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
@@ -30,7 +31,9 @@ class UnwrittenAmount(Unfounded):
 
 
 def of_staff(lines: Iterable[TranscriptLine]) -> list[TranscriptLine]:
-    return [line for line in lines if line.by == "staff" and not line.is_deleted]
+    """Return staff's lines to this customer. A broadcast states prices, but agrees to nothing."""
+    own = (line for line in lines if line.by == "staff")
+    return [line for line in own if not (line.is_deleted or line.is_broadcast)]
 
 
 def of_customer(lines: Iterable[TranscriptLine]) -> list[TranscriptLine]:
@@ -48,14 +51,16 @@ def answers(claims: Lines, lines: Lines, transcript: Lines) -> list[TranscriptLi
     return [
         line
         for line in of_staff(transcript[last + 1 :])
-        if line in lines and all(line.written_at >= edited_at for edited_at in edits)
+        if line in lines
+        and not line.is_blank
+        and all(line.written_at >= edited_at for edited_at in edits)
     ]
 
 
 def customers_turn(line: TranscriptLine, transcript: Lines) -> list[TranscriptLine]:
     """Return what the customer wrote between a line and staff's next one."""
     later = transcript[transcript.index(line) + 1 :]
-    return of_customer(takewhile(lambda other: other.by != "staff", later))
+    return of_customer(takewhile(lambda other: not of_staff([other]), later))
 
 
 def with_claims(quoted: Lines, claims: Lines, transcript: Lines) -> list[TranscriptLine]:
@@ -109,13 +114,39 @@ def changed_quotes(proposal: Proposal, transcript: Lines) -> list[TranscriptLine
 
 def numbers_in(lines: Iterable[TranscriptLine]) -> set[Decimal]:
     """Return the numbers of these messages as they are written: 45 for "45 aja"."""
-    return {number.value for line in lines for number in find_numbers(visible_text(line.text))}
+    return {number for line in lines for number in _numbers(line)}
+
+
+def _numbers(line: TranscriptLine) -> set[Decimal]:
+    numbers = {number.value for number in find_numbers(visible_text(line.text))}
+    if line.is_spoken:  # speech joins a price and a quantity: "tiga ribu satu" is Rp3.000 for one
+        numbers |= {Decimal(int(number) // 100 * 100) for number in numbers if number > 1000}
+    return numbers
 
 
 def amounts_in(lines: Iterable[TranscriptLine]) -> set[Decimal]:
     """Return the numbers of these messages, also as thousands: "45 aja" may be Rp45.000."""
     numbers = numbers_in(lines)
     return numbers | {number * 1000 for number in numbers}
+
+
+def posts_in(lines: Iterable[TranscriptLine]) -> list[TranscriptLine]:
+    """Return the shop's quoted posts as broadcasts, each with the id of the line that quotes it."""
+    return [
+        TranscriptLine(id=line.id, by="staff", text=line.post, at=line.at, is_broadcast=True)
+        for line in lines
+        if line.post
+    ]
+
+
+def unproved_sources(readings: Set[Decimal], lines: Lines) -> list[UUID]:
+    """Return the pictures, voice notes and posts with an amount that the shop never typed."""
+    typed = [line for line in lines if line.by != "customer" and not line.is_spoken]
+    if readings & numbers_in(typed):
+        return []
+    reported = [*posts_in(lines), *(line for line in lines if line.is_spoken)]
+    ids = {line.id for line in reported if readings & amounts_in([line])}
+    return [line.id for line in lines if line.id in ids or readings & line.pictured]
 
 
 def as_number(money: Money) -> Decimal:

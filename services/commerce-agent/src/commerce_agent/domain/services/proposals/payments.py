@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
+from uuid import UUID
 
 from commerce_agent.domain.entities.proposals.content import (
     PaymentBasis,
@@ -16,7 +17,9 @@ from commerce_agent.domain.services.proposals.evidence import (
     customers_turn,
     of_customer,
     of_staff,
+    posts_in,
     quotes_of,
+    unproved_sources,
     with_claims,
 )
 from commerce_agent.domain.services.proposals.transcript import Lines, TranscriptLine
@@ -41,7 +44,9 @@ def weigh_payment(
 
     sources = [line for line in transcript if line.by != "customer" or line in claims]
     amount = reported.amount
-    has_amount = amount in (None, *known_amounts) or _names(sources, amount)
+    is_named = _names([*sources, *posts_in(transcript)], amount)
+    has_amount = amount in (None, *known_amounts) or is_named
+    reported = replace(reported, source_ids=_source_ids(amount, lines, transcript))
     is_stated = any(line.has_words for line in last_words)
     if reported.basis is PaymentBasis.STAFF and is_stated and has_amount:
         return replace(reported, paid_at=last_words[-1].at), lines
@@ -90,6 +95,15 @@ def with_details_of(old: ProposedPayment, new: ProposedPayment) -> ProposedPayme
     )
 
 
+def _source_ids(amount: Money | None, quoted: Lines, transcript: Lines) -> tuple[UUID, ...]:
+    """Return the messages against which staff check an amount, such as a receipt's picture."""
+    if amount is None:
+        return ()
+    if _names([*transcript, *posts_in(transcript)], amount):
+        return tuple(unproved_sources({as_number(amount)}, transcript))
+    return tuple(line.id for line in quoted if line.file and line.file.picture)
+
+
 def _unquoted_claims(
     reported: ProposedPayment, quoted: Lines, transcript: Lines, proposals: Sequence[Proposal]
 ) -> list[TranscriptLine]:
@@ -122,7 +136,8 @@ def _shows_money(lines: Lines, amount: Money | None) -> bool:
 
 
 def _names(lines: Lines, amount: Money | None) -> bool:
-    return amount is not None and as_number(amount) in amounts_in(lines)
+    named = amounts_in(lines).union(*(line.pictured for line in lines))
+    return amount is not None and as_number(amount) in named
 
 
 def _differ(first: object, second: object) -> bool:

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import Final, Literal, TypeAlias
+from uuid import UUID
 
 from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
 from commerce_agent.domain.services.proposals.estimates import estimate_goods, estimate_total
@@ -17,6 +18,8 @@ from commerce_agent.domain.services.proposals.evidence import (
     numbers_in,
     of_customer,
     of_staff,
+    posts_in,
+    unproved_sources,
     with_claims,
 )
 from commerce_agent.domain.services.proposals.transcript import Lines, TranscriptLine
@@ -47,6 +50,7 @@ class TermsCheck:
     """The terms of the order that this one changes. They need no new evidence."""
     _claims: list[TranscriptLine] = field(default_factory=list)
     _sources: list[TranscriptLine] = field(default_factory=list)
+    _unproved_ids: list[UUID] = field(default_factory=list)
     _has_customers_amount: bool = False
 
     def run(self) -> tuple[ProposedOrder, Lines]:
@@ -66,7 +70,8 @@ class TermsCheck:
 
         is_unclear = reported.has_unclear_amount or self._has_customers_amount
         claimed = replace(reported, has_unclear_amount=is_unclear) if self._claims else None
-        own = replace(own, has_unclear_amount=is_unclear, claimed=claimed)
+        source_ids = tuple(dict.fromkeys((*before.source_ids, *self._unproved_ids)))
+        own = replace(own, has_unclear_amount=is_unclear, claimed=claimed, source_ids=source_ids)
         return own, with_claims([*self.quoted, *self._sources], self._claims, self.transcript)
 
     def _line(
@@ -141,8 +146,15 @@ class TermsCheck:
 
         It needs no word of staff if its ``value`` is the ``usual`` one or more. Below half of that,
         a number of theirs that the customer repeats last may have meant something else.
+        Code cannot check a picture, so one never backs a lower amount that the customer names.
         """
-        naming = [line for line in self.transcript if readings & amounts_in([line])]
+        self._unproved_ids += unproved_sources(readings, self.transcript)
+        written = (*posts_in(self.transcript), *self.transcript)
+        naming = [line for line in written if readings & amounts_in([line])]
+        is_no_less = usual is not None and value >= usual
+        is_pictured = any(readings & line.pictured for line in self.transcript)
+        if is_pictured and (is_no_less or not of_customer(naming)):
+            return True
         if not naming and self.reported.has_unclear_amount:
             return False  # the model could not mend it, and the card warns
         if not naming:
@@ -165,8 +177,8 @@ class TermsCheck:
         if value and is_modest and self._is_repeated(claim, stated, readings):
             return True
 
-        is_no_less = usual is not None and value >= usual
-        if is_no_less or answers([claim], self.quoted, self.transcript):
+        worded = [line for line in self.quoted if not line.is_only_file]
+        if is_no_less or answers([claim], worded, self.transcript):
             self._has_customers_amount |= not is_stated_in_full and value != usual
             self._sources.append(claim)
             return True
@@ -175,7 +187,8 @@ class TermsCheck:
 
     def _is_repeated(self, claim: TranscriptLine, stated: Lines, readings: set[Decimal]) -> bool:
         """Check that the customer only repeats a quoted amount. "Jam 5" does not state "5rb"."""
-        written = numbers_in(line for line in stated if line in self.quoted)
+        quoted = (*posts_in(self.quoted), *self.quoted)
+        written = numbers_in(line for line in stated if line in quoted)
         repeated = {number for number in numbers_in([claim]) if number * 1000 in readings}
         return not written.isdisjoint(readings | repeated)
 

@@ -14,6 +14,8 @@ PAYMENT_PROOF: Final = "payment_proof"
 """The key that marks a stored file as a payment proof, and the type of its message in a turn."""
 EDIT: Final = "edit"
 """The key that marks a quote as the text which a message replaces, and its type in a turn."""
+IS_PREVIEW: Final = "is_preview"
+"""The key that marks a stored file as only the thumbnail of a quoted image."""
 FILE_TYPES: Final = ("image", "document", "view_once")
 """The types of message that may carry a receipt."""
 
@@ -110,7 +112,7 @@ def text_for_agent(content_type: str, body: str | None, content: Mapping[str, An
     return quote_line(content) + as_typed(content_type, body, content)
 
 
-def quote_line(content: Mapping[str, Any]) -> str:
+def quote_line(content: Mapping[str, Any], *, origin: str = "") -> str:
     """Describe the message, Status or ad that a message points to, in a line of its own."""
     quoted = content.get("quoted")
     if not isinstance(quoted, dict):
@@ -118,7 +120,7 @@ def quote_line(content: Mapping[str, Any]) -> str:
     kinds = (
         _EDIT_LABEL if is_edit(content) else "",
         "the shop's ad" if "referral" in content else "",
-        "the shop's Status" if quoted.get("status") else "",
+        origin or ("the shop's Status" if quoted.get("status") else ""),
         _NAMES.get(quoted.get("type", ""), ""),
     )
     label = ", ".join(filter(None, kinds))

@@ -33,6 +33,7 @@ from commerce_agent.infrastructure.llm.conversation_messages import (
     exchange_messages,
 )
 from commerce_agent.infrastructure.llm.prompts import instructions, knowledge_list, turn_data
+from commerce_agent.infrastructure.llm.proposals.pictures import picture_parts
 from commerce_agent.infrastructure.llm.small_catalogue import product_lines
 from llm_worker.infrastructure.llm.prompts import system_message
 from shared.kernel.money import Money
@@ -52,7 +53,8 @@ payment: give the first order that it pays, if any. Give the method only if the 
 shows it; an e-wallet is a bank_transfer.
 4. Give the prices, fees, discounts and credit that the chat names, in full (15rb is 15000), \
 unless staff refused them. Code adds list prices and does all sums. If staff knowingly round or \
-lower the sum, give goods_total too. Never make up an amount to fit their total.
+lower the sum, give goods_total too. Never make up an amount to fit their total. The shop's \
+pictures, posts and broadcasts name amounts too; a post or broadcast agrees to no order.
 5. `messages` are the numbers of the few messages that show it: the one that says it, and staff's \
 answer to that. Leave out the customer's closing thanks. Messages marked "earlier" explain later \
 ones, but what was over in them stays out.
@@ -70,10 +72,11 @@ _PRODUCTS_HEADING: Final = (
     "All products; * has options or terms. As `product`, give a name with its variant:"
 )
 _NO_REPLY: Final = "Give no reply."
-_MAY_REPLY: Final = (
+_UNANSWERED: Final = (
     "The customer's last messages are unanswered. If they only close the chat or are not for the"
-    " shop, set needs_no_reply. Otherwise give a reply, unless only staff can know the answer."
+    " shop, set needs_no_reply."
 )
+_MAY_REPLY: Final = "Otherwise give a reply, unless only staff can know the answer."
 _MUST_REPLY: Final = "Staff ask you for their next message: give a reply."
 _CALL_PROPOSE: Final = "Nobody reads this text. Call propose."
 _MAX_LINE_LENGTH: Final = 2000
@@ -113,12 +116,12 @@ def reading_messages(
     lines = list(_chat_lines(chat))
     if history < MAX_FULL_HISTORY_MESSAGES:
         lines = lines[-_LINES_IN_SHORT_PROMPT:]
-    task = _MUST_REPLY if chat.must_reply else _MAY_REPLY if chat.may_reply else _NO_REPLY
+    task = _task(chat)
     data = turn_data(turn, language, overview)
     text = "\n".join(
         ("<chat>", *lines, "</chat>", "<books>", *_books(chat), "</books>", data, task)
     )
-    images = [{"type": "image_url", "image_url": {"url": url}} for url in pictures.values()]
+    images = list(picture_parts(chat.transcript, pictures))
     request = HumanMessage([{"type": "text", "text": text}, *images] if images else text)
 
     messages = [system_message(system, ""), request]
@@ -129,11 +132,21 @@ def reading_messages(
     return messages
 
 
+def _task(chat: ChatToRead) -> str:
+    if chat.must_reply:
+        return _MUST_REPLY
+    if not chat.may_reply:
+        return _NO_REPLY
+    return f"{_UNANSWERED} {_MAY_REPLY if chat.drafts_reply else _NO_REPLY}"
+
+
 def _chat_lines(chat: ChatToRead) -> Iterator[str]:
     """Write each message as JSON on one line, so that no text can pass for one of staff."""
     for number, line in enumerate(chat.transcript, 1):
         text = neutralize(line.quote + line.text)[:_MAX_LINE_LENGTH]
         mark = " earlier" if line.is_earlier else ""
+        mark += " broadcast" if line.is_broadcast else ""
+        mark += " spoken" if line.is_spoken else ""
         mark += " edited" if line.changed_at and not line.is_deleted else ""
         yield f"{number}. {_time(chat, line.at)}{mark} {as_result({line.by: text})}"
 

@@ -3,10 +3,11 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from functools import cached_property, partial
+from functools import cache, cached_property, partial
 from time import monotonic
 from typing import Any, Final
 
+from langchain_core.messages import BaseMessage
 from langchain_core.tools import StructuredTool
 
 from commerce_agent.application.agent_tools.context import (
@@ -31,14 +32,25 @@ from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.turns import journal_view as view
 from commerce_agent.application.services.turns.silence import is_plain
 from commerce_agent.domain.entities.proposals.content import ProposedReply
+from commerce_agent.domain.services.proposals.transcript import UnreadReason
 from commerce_agent.domain.services.text.blocks import insert_blocks
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.infrastructure.llm.budgeted_model import MeteredCaller
-from commerce_agent.infrastructure.llm.chat_model import ChatModel, NoCompletion
+from commerce_agent.infrastructure.llm.chat_model import (
+    MAX_FULL_HISTORY_MESSAGES,
+    ChatModel,
+    NoCompletion,
+)
 from commerce_agent.infrastructure.llm.checking_model import CheckingModel
+from commerce_agent.infrastructure.llm.conversation_messages import NO_IMAGES, ImageDataUrls
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import reply_language
 from commerce_agent.infrastructure.llm.draft_check import DraftCheck
 from commerce_agent.infrastructure.llm.proposals.arguments import PROPOSE, ProposeArguments
+from commerce_agent.infrastructure.llm.proposals.pictures import (
+    PICTURES_HINT,
+    ProposeWithPictures,
+    ReadingPictures,
+)
 from commerce_agent.infrastructure.llm.proposals.prompt import reading_messages
 from commerce_agent.infrastructure.llm.proposals.resolver import Resolver
 from commerce_agent.infrastructure.llm.tool_calls import BadArguments, ToolCalls, parse_arguments
@@ -108,11 +120,6 @@ class ModelChatReader:
     def tools(self) -> ToolRegistry:
         return ToolRegistry(self.executors)
 
-    @cached_property
-    def propose_schema(self) -> dict[str, Any]:
-        tool = StructuredTool(name=PROPOSE, description=_PURPOSE, args_schema=ProposeArguments)
-        return compact_schemas([tool])[0]
-
     async def read(self, chat: ChatToRead) -> Reading | None:
         turn = chat.turn
         llm = await settings_with_model(self.settings, turn.tenant_id, turn.llm_config_name)
@@ -130,6 +137,12 @@ class ModelChatReader:
         return await _ReadingRun(self, chat, replace(llm, models=real), caller).run()
 
 
+@cache
+def _propose_schema(arguments: type[ProposeArguments]) -> dict[str, Any]:
+    tool = StructuredTool(name=PROPOSE, description=_PURPOSE, args_schema=arguments)
+    return compact_schemas([tool])[0]
+
+
 class _ReadingRun:
     """One reading. The model may correct a refused proposal once."""
 
@@ -139,13 +152,22 @@ class _ReadingRun:
         turn = chat.turn
         journal = _ReadingJournal([*chat.unanswered])
         language = reply_language(turn, journal)
-        build = partial(reading_messages, chat)
+        self._pictures = ReadingPictures(chat.transcript)
+        self._llm = llm
         self._reader = reader
         self._chat = chat
         self._journal = journal
         self._started_at = monotonic()
         self._model = ChatModel(
-            turn, journal, llm, caller, reader.media, language, self._time_left, build
+            turn,
+            journal,
+            llm,
+            caller,
+            reader.media,
+            language,
+            self._time_left,
+            self._prompt,
+            self._pictures.paths,
         )
         self._checker = CheckingModel(turn, journal, llm, caller)
         self._calls = ToolCalls(
@@ -167,6 +189,8 @@ class _ReadingRun:
                 break
             response = replace(response, tool_calls=response.tool_calls[:_MAX_CALLS_AT_ONCE])
             await self._journal.record_response(response)
+            if not self._llm.models[response.config_name].sees_images:  # it may be a fallback
+                self._pictures.mark_seen((), others=UnreadReason.NO_VISION)
             if [request.name for request in response.tool_calls] != [PROPOSE]:
                 await self._look_up(response)
                 continue
@@ -180,16 +204,31 @@ class _ReadingRun:
             if not problems or first is not None:
                 return reading
             first = reading
+            if self._has_refused_amount and self._pictures.has_shops:
+                problems.append(PICTURES_HINT)
             self._refuse(request, "\n".join((*problems, _REPAIR)))
         if first is None:
             raise ReadingFailed
         return first
 
+    def _prompt(
+        self, *args: Any, history: int, overview: str, pictures: ImageDataUrls = NO_IMAGES
+    ) -> list[BaseMessage]:
+        """Build the prompt. After an overflow or a refusal it has no pictures, a likely cause."""
+        is_short = history < MAX_FULL_HISTORY_MESSAGES
+        shown = NO_IMAGES if is_short else pictures
+        reason = UnreadReason.UNSUPPORTED if is_short else UnreadReason.NOT_LOADED
+        self._pictures.mark_seen(shown, others=reason)
+        return reading_messages(
+            self._chat, *args, history=history, overview=overview, pictures=shown
+        )
+
     def _schemas(self) -> list[dict[str, Any]]:
         lookups = [e for e in self._reader.tools.all_schemas if e["function"]["name"] in _LOOKUPS]
         without = [f"{tool}.{argument}" for tool in _LOOKUPS for argument in _SENDING_ARGUMENTS]
         settings = ToolSettings.of(self._chat.turn.shop)
-        return [*offered(lookups, settings, without), self._reader.propose_schema]
+        arguments = ProposeWithPictures if self._pictures.has_shops else ProposeArguments
+        return [*offered(lookups, settings, without), _propose_schema(arguments)]
 
     async def _look_up(self, response: ModelResponseStep) -> None:
         for call, request in enumerate(response.tool_calls):
@@ -207,13 +246,14 @@ class _ReadingRun:
         self, request: ToolRequest, response: ModelResponseStep
     ) -> tuple[Reading, list[str]]:
         """Return what holds of a call, and the problems of the rest. Raises `BadArguments`."""
-        chat = self._chat
-        schema = self._reader.propose_schema["function"]["parameters"]
+        schema = _propose_schema(ProposeWithPictures)["function"]["parameters"]
         decoded = replace(request, args=decode_arguments(request.args, schema, ()))
-        arguments = parse_arguments(ProposeArguments, decoded)
+        arguments = parse_arguments(ProposeWithPictures, decoded)
+        chat = replace(self._chat, transcript=self._pictures.with_amounts(arguments.pictures))
         context = self._calls.context_for(PROPOSE)
         resolver = Resolver(chat, context, self._reader.products, self._has_refused_amount)
         reading = await resolver.resolve(arguments)
+        reading = replace(reading, unseen_pictures=self._pictures.unseen())
         self._has_refused_amount = resolver.has_refused_amount
         if resolver.problems or not chat.may_reply:
             return reading, resolver.problems
@@ -230,7 +270,8 @@ class _ReadingRun:
         """Add the reply if it passes its check. Raises `AgentUnavailable`."""
         chat = self._chat
         blocks = [replace(each, is_owed=False) for each in view.blocks(self._journal.steps)]
-        text = insert_blocks(to_whatsapp(arguments.reply), blocks)
+        is_wanted = chat.drafts_reply and (chat.must_reply or not reading.is_personal)
+        text = insert_blocks(to_whatsapp(arguments.reply), blocks) if is_wanted else ""
         if not text:
             needs_none = arguments.needs_no_reply and await self._confirms_no_reply()
             return replace(reading, needs_no_reply=needs_none), []

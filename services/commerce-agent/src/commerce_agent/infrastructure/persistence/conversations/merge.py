@@ -102,6 +102,7 @@ _MOVED_AS_THEY_ARE = [
         "ai_tests",
         "lost_sales",
         "proposals",
+        "file_readings",
     )
 ]
 # A customer who asked for a product in both conversations is told once. The wider request remains.

@@ -465,6 +465,7 @@ class SqlMessageStore(TenantStore):
         is_accepted = row.direction == "in" and row.answered_how != MessageResolution.REFUSED
         is_direct = BROADCAST_LIST not in row.content
         may_be_proof = is_accepted and is_direct and row.content_type in ("image", "document")
+        is_staffs = row.direction == "out" and THROUGH_API not in row.content
         return PendingAttachment(
             channel_id=row.channel_id,
             conversation_id=row.conversation_id,
@@ -473,6 +474,7 @@ class SqlMessageStore(TenantStore):
             ),
             filename=media.get("filename"),
             is_customer_voice_note=is_accepted and row.content_type == "voice",
+            is_staff_voice_note=is_staffs and row.content_type == "voice",
             proof_from=row.customer_id if may_be_proof else None,
             caption=row.body or "",
             quoted=quoted,
@@ -490,6 +492,13 @@ class SqlMessageStore(TenantStore):
             .limit(_MAX_RECENT)
         )
         return [_waiting(row) for row in rows][::-1]
+
+    async def conversation_of(self, message_id: MessageId) -> ConversationId | None:
+        query = select(messages.c.conversation_id).filter_by(
+            tenant_id=self._tenant_id, id=message_id
+        )
+        found: ConversationId | None = await self._connection.scalar(query)
+        return found
 
     async def has_file(self, message_id: MessageId, path: str) -> bool:
         query = select(messages.c.id).where(
@@ -525,6 +534,7 @@ class SqlMessageStore(TenantStore):
             native_id=row.native_id,
             path=row.content[_FILE]["path"],
             mimetype=row.content[_FILE]["mimetype"],
+            is_from_customer=row.direction == "in",
         )
 
     async def save_transcript(self, message_id: MessageId, transcript: Mapping[str, Any]) -> None:

@@ -6,17 +6,21 @@ from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
-from sqlalchemy import exists, false, func, select, text, union_all
+from sqlalchemy import RowMapping, exists, false, func, select, text, union_all
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.services.text.message_text import transcript_of
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.model_health.store import SqlModelHealthStore
+from commerce_agent.infrastructure.persistence.proposals.file_readings import select_unread
+from commerce_agent.infrastructure.persistence.proposals.line_files import own_post
 from commerce_agent.infrastructure.persistence.proposals.repository import to_proposal
 from commerce_agent.infrastructure.persistence.proposals.tables import (
     ASKS,
+    DECISIONS,
     IS_WORK,
     proposals,
 )
@@ -29,6 +33,7 @@ from shared.persistence.unit_of_work import Transaction
 
 RECORD_PERIOD: Final = timedelta(days=30)
 _OVERDUE_AFTER: Final = timedelta(minutes=5)
+_MAX_UNREAD: Final = 200
 _MAX_OVERDUE: Final = 10
 
 
@@ -39,6 +44,26 @@ class QuotedMessage:
     text: str
     """Empty for a file without a caption."""
     at: datetime
+    conversation_id: ConversationId
+    is_spoken: bool
+    post: str | None
+    """The text of the shop's Status or group post that it quotes."""
+    has_picture: bool
+    has_audio: bool
+    is_picture_quoted: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnreadFile:
+    """A file, or a message of an unknown kind, that a reading did not get."""
+
+    message_id: UUID
+    conversation_id: ConversationId
+    customer: str | None
+    content_type: str
+    is_from_customer: bool
+    reason: str
+    created_at: datetime
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -108,7 +133,7 @@ class SqlProposalQueries(SqlQueries):
         self, tenant_id: TenantId, shown: Sequence[Proposal]
     ) -> Mapping[UUID, QuotedMessage]:
         """Read the messages that proposals quote, without those that were deleted."""
-        ids = [each for proposal in shown for each in proposal.quoted_ids]
+        ids = [each for proposal in shown for each in proposal.quoted_ids + proposal.source_ids]
         return await self.messages(tenant_id, ids)
 
     async def messages(
@@ -116,11 +141,12 @@ class SqlProposalQueries(SqlQueries):
     ) -> Mapping[UUID, QuotedMessage]:
         if not ids:
             return {}
-        transcript = messages.c.content["transcript"]["text"].astext
         stored = select(
             messages.c.id,
             (messages.c.direction == "in").label("is_from_customer"),
-            func.coalesce(transcript, messages.c.body, "").label("text"),
+            messages.c.conversation_id,
+            messages.c.body,
+            messages.c.content,
             messages.c.sent_at.label("at"),
         ).where(
             messages.c.tenant_id == tenant_id,
@@ -128,11 +154,25 @@ class SqlProposalQueries(SqlQueries):
             messages.c.revoked_at.is_(None),
             self._visibility.allows(messages),
         )
-        sent = select(sends.c.id, false(), sends.c.body, sends.c.created_at).where(
-            sends.c.tenant_id == tenant_id, sends.c.id.in_(ids), self._visibility.allows(sends)
-        )
+        content = func.jsonb_strip_nulls(func.jsonb_build_object("file", sends.c.media))
+        sent = select(
+            sends.c.id, false(), sends.c.conversation_id, sends.c.body, content, sends.c.created_at
+        ).where(sends.c.tenant_id == tenant_id, sends.c.id.in_(ids), self._visibility.allows(sends))
         rows = (await self._execute(tenant_id, union_all(stored, sent))).mappings()
-        return {row["id"]: from_row(QuotedMessage, row) for row in rows}
+        return {row["id"]: _quoted_message(row) for row in rows}
+
+    async def unread_files(
+        self, tenant_id: TenantId, *, cards_of: Collection[ConversationId] | None = None
+    ) -> Sequence[UnreadFile]:
+        """List the unread files for the cards of some chats, or else of the chats without cards."""
+        query = select_unread(tenant_id, on_cards=cards_of is not None)
+        query = query.where(self._visibility.allows(conversations))
+        if cards_of is None:
+            query = query.limit(_MAX_UNREAD)
+        else:
+            query = query.where(conversations.c.id.in_(cards_of))
+        rows = (await self._execute(tenant_id, query)).mappings()
+        return [from_row(UnreadFile, row) for row in rows]
 
     async def reading_state(self, tenant_id: TenantId) -> ReadingState:
         unread = select(func.count()).where(
@@ -171,10 +211,9 @@ class SqlProposalQueries(SqlQueries):
 
     async def record(self, tenant_id: TenantId) -> ProposalRecord:
         """Count staff's decisions of the last `RECORD_PERIOD`, except on samples and questions."""
-        decisions = (ProposalStatus.ACCEPTED, ProposalStatus.EDITED, ProposalStatus.DISMISSED)
         query = (
             select(proposals.c.status, func.count())
-            .where(proposals.c.tenant_id == tenant_id, proposals.c.status.in_(decisions))
+            .where(proposals.c.tenant_id == tenant_id, proposals.c.status.in_(DECISIONS))
             .where(proposals.c.kind != ProposalKind.REPLY)
             .where(~proposals.c.content.contains({"is_sample": True}))
             .where(~ASKS)
@@ -182,3 +221,19 @@ class SqlProposalQueries(SqlQueries):
             .group_by(proposals.c.status)
         )
         return ProposalRecord(**dict((await self._execute(tenant_id, query)).all()))
+
+
+def _quoted_message(row: RowMapping) -> QuotedMessage:
+    content = row["content"]
+    transcript = transcript_of(content)
+    file = content.get("file", {})
+    return from_row(
+        QuotedMessage,
+        row,
+        text=transcript or row["body"] or "",
+        is_spoken=bool(transcript),
+        post=own_post(content, is_from_customer=row["is_from_customer"]),
+        has_picture="path" in file and file.get("type") == "image",
+        has_audio="path" in file and (bool(transcript) or file.get("type") == "voice"),
+        is_picture_quoted="quoted" in content and "media" not in content,
+    )

@@ -1,14 +1,27 @@
-"""The table of proposals."""
+"""The tables of proposals, and of the files that readings met."""
 
 from uuid import UUID
 
-from sqlalchemy import Column, Index, Integer, PrimaryKeyConstraint, Table, Text, Uuid, func, text
+from sqlalchemy import (
+    Boolean,
+    Column,
+    Index,
+    Integer,
+    PrimaryKeyConstraint,
+    Table,
+    Text,
+    Uuid,
+    func,
+    text,
+)
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
+from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 IS_OPEN = text("status = 'open'")
 IS_WORK = "proposals.status = 'open' AND proposals.kind <> 'reply'"
+DECISIONS = (ProposalStatus.ACCEPTED, ProposalStatus.EDITED, ProposalStatus.DISMISSED)
 NO_BOOKABLE_ORDER = {"order_id": str(UUID(int=0))}
 """Part of the content of a payment that asks. After a rollback, 0.6.0 then cannot book it."""
 ASKED_ORDER = "asked_order_id"
@@ -33,6 +46,23 @@ proposals = Table(
     Index("ix_proposals_conversation", "conversation_id", "created_at"),
     Index("ix_proposals_decided", "tenant_id", "decided_at"),
     Index("ix_proposals_open", "tenant_id", "created_at", postgresql_where=IS_OPEN),
+)
+
+file_readings = Table(
+    "file_readings",
+    metadata,
+    tenant_id(),
+    Column("message_id", Uuid, nullable=False),  # of a message or a send
+    Column("conversation_id", Uuid, nullable=False),
+    Column("content_type", Text, nullable=False),
+    Column("is_from_customer", Boolean, nullable=False),
+    Column("reason", Text),  # null once a model has seen the file
+    Column("is_checked", Boolean, nullable=False, server_default=text("false")),
+    timestamp_column("created_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "message_id"),
+    belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
+    Index("ix_file_readings_conversation", "conversation_id"),
+    Index("ix_file_readings_created", "tenant_id", "created_at"),
 )
 
 _CONTENT = proposals.c.content

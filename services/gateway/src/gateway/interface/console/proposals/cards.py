@@ -11,7 +11,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import AmountUnknown, ProposalWaits
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage
+from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage, UnreadFile
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.warnings import warning_texts
 from gateway.interface.console.orders.recording import account_names
@@ -29,6 +29,10 @@ _MAX_BANK_LINES: Final = 3
 class ProposalCard:
     review: ProposalReview
     quotes: Sequence[QuotedMessage]
+    sources: Sequence[QuotedMessage]
+    """The messages against which staff check an amount. They are not among ``quotes``."""
+    unread_files: Sequence[UnreadFile]
+    """Those of its chat, on the chat's first card."""
     buttons: Sequence[AcceptButton]
     """Those that can be used now, and that the member has the rights for."""
     may_decide: bool
@@ -71,6 +75,9 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
         view.tenant_id, conversation_id, corrects_stock=True
     )
     quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
+    unread_files = await view.proposal_queries.unread_files(
+        view.tenant_id, cards_of=[conversation_id]
+    )
     accounts = await account_names(view)
     sees_bank = view.caller.may(Scope.BANK_READ)
     may_apply = view.caller.may(Scope.PAYMENTS_RECORD)
@@ -88,13 +95,19 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
             buttons = [button for button in buttons if button.payment is None]
         if lines:
             buttons.sort(key=lambda button: button.method is not ManualMethod.BANK_TRANSFER)
+        source_ids = review.proposal.source_ids
+        other_ids = [key for key in review.proposal.quoted_ids if key not in source_ids]
         card = ProposalCard(
             review=review,
-            quotes=[quotes[each] for each in review.proposal.quoted_ids if each in quotes],
+            quotes=[quotes[key] for key in other_ids if key in quotes],
+            sources=[quotes[key] for key in source_ids if key in quotes],
+            unread_files=unread_files,
             buttons=buttons,
             held=own_held,
             may_decide=may_decide(view.caller, review),
             bank_lines=lines[:_MAX_BANK_LINES],
         )
         cards.append(card)
+        if review.proposal.content.kind is not ProposalKind.REPLY:
+            unread_files = ()
     return cards

@@ -111,6 +111,7 @@ async def proposals_page(
         chats=chats,
         personal_chats=personal.data,
         hand_overs=await load_hand_overs(view, hand_overs, queries),
+        unread_files=await queries.unread_files(view.tenant_id),
         overdue_chats=await queries.overdue_chats(view.tenant_id),
         reading=await queries.reading_state(view.tenant_id),
         has_demo_model=(await setup.queries.demo_parts(view.tenant_id)).demo_model,

@@ -1,5 +1,6 @@
 """Routes for the orders, payments and replies that the agent proposes to staff."""
 
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from typing import Annotated, Final, Self
@@ -24,7 +25,11 @@ from commerce_agent.domain.entities.proposals.proposal import Proposal, Proposal
 from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
+from commerce_agent.infrastructure.persistence.proposals.queries import (
+    QuotedMessage,
+    SqlProposalQueries,
+    UnreadFile,
+)
 from gateway.application.services.conversations.proposal_rights import (
     require_may_accept,
     require_may_decide,
@@ -44,6 +49,7 @@ from gateway.interface.schemas.common import (
     page_of,
 )
 from gateway.interface.schemas.money import MoneyInput
+from gateway.interface.schemas.proposal_sources import ProposalSourceResponse, UnreadFileResponse
 from gateway.interface.schemas.units import ShownUnit, UnitBody
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
@@ -91,9 +97,19 @@ class ProposalReviewResponse(ResponseBody):
     stated_total: MoneyAmount | None = Field(description="An order's total on the `stated` terms.")
     claimed_total: MoneyAmount | None = Field(description="Its total on the `claimed` terms.")
     uses: list[PaymentUse] = Field(description="The ways to book a payment, the default first.")
+    sources: list[ProposalSourceResponse] = Field(description="Show these beside the amounts.")
+    unread_files: list[UnreadFileResponse]
 
     @classmethod
-    def of(cls, review: ProposalReview) -> Self:
+    def of(
+        cls,
+        review: ProposalReview,
+        quotes: Mapping[UUID, QuotedMessage],
+        unread: Sequence[UnreadFile],
+    ) -> Self:
+        proposal = review.proposal
+        sources = [quotes[key] for key in proposal.source_ids if key in quotes]
+        files = [file for file in unread if file.conversation_id == proposal.conversation_id]
         totals = {terms: other.total for terms, other in review.on_terms.items()}
         return from_attributes(
             cls,
@@ -104,6 +120,8 @@ class ProposalReviewResponse(ResponseBody):
             stated_total=totals.get(OtherTerms.STATED),
             claimed_total=totals.get(OtherTerms.CLAIMED),
             uses=[plan.use for plan in review.plans],
+            sources=list(map(ProposalSourceResponse.of, sources)),
+            unread_files=[from_attributes(UnreadFileResponse, file) for file in files],
         )
 
 
@@ -126,7 +144,7 @@ class ProposalResponse(ResponseBody):
     decided_at: datetime | None
 
     @classmethod
-    def of(cls, proposal: Proposal, review: ProposalReview | None = None) -> Self:
+    def of(cls, proposal: Proposal, review: ProposalReviewResponse | None = None) -> Self:
         content = proposal.content
         payment = content if isinstance(content, ProposedPayment) else None
         return from_attributes(
@@ -138,7 +156,7 @@ class ProposalResponse(ResponseBody):
             method=payment.method if payment else None,
             basis=payment.basis if payment else None,
             is_called_off=not isinstance(content, ProposedReply) and content.is_called_off,
-            review=ProposalReviewResponse.of(review) if review else None,
+            review=review,
         )
 
 
@@ -206,9 +224,12 @@ async def list_proposals(
         limit=limit,
         cursor=cursor,
     )
+    chats = {proposal.conversation_id for proposal in page.data if proposal.is_open}
+    quotes = await queries.quotes(tenant, page.data)
+    unread = await queries.unread_files(tenant, cards_of=chats)
     reviews = {
-        review.proposal.id: review
-        for chat in {proposal.conversation_id for proposal in page.data if proposal.is_open}
+        review.proposal.id: ProposalReviewResponse.of(review, quotes, unread)
+        for chat in chats
         for review in await proposals.reviews.of_chat(tenant, chat, questions=questions)
     }
     return page_of(page, lambda proposal: ProposalResponse.of(proposal, reviews.get(proposal.id)))
