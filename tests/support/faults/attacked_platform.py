@@ -174,7 +174,7 @@ class AttackedPlatform:
             self.tenant.id,
             hashlib.sha256(body).digest(),
         )
-        assert bytes(row["body"]) == body
+        assert bytes(row["body"]) == (b"" if row["state"] == "ignored" else body)
         return row["state"], row["reason"]
 
     async def messages(self, tenant: Tenant | None = None) -> list[Any]:

@@ -101,7 +101,7 @@ class Wire:
 
     async def stored(self, body: bytes) -> int:
         found = await self.stack.database.fetchval(
-            "SELECT count(*) FROM inbox_events WHERE tenant_id = $1 AND body = $2",
+            "SELECT count(*) FROM inbox_events WHERE tenant_id = $1 AND body_sha256 = sha256($2)",
             self.shop.id,
             body,
         )
