@@ -314,3 +314,16 @@ async def test_only_a_picture_that_no_reading_saw_is_one_too_many(chat):
     assert len(chat.picture_labels) == MAX_PICTURES
     assert chat.picture_labels[0] == "The shop's picture in message 1:"
     assert await chat.unread() == [("image", "too_many")]
+
+
+@pytest.mark.parametrize(("messages", "prices"), [([1, 2], []), ([2, 3], [8000])])
+async def test_her_broadcast_gives_the_price_but_agrees_to_no_order(chat, messages, prices):
+    await chat.says(f"> {POST}", "mau 10", "> siap")
+    mark = (
+        "UPDATE messages SET content = jsonb_build_object('broadcast_list', true) WHERE body = $1"
+    )
+    await chat.env.db.execute(mark, POST)
+    await chat.read(proposes(orders=[PUDDING | {"messages": messages}]), proposes())
+
+    orders = await chat.proposals()
+    assert [order.content.lines[0].agreed_price.amount for order in orders] == prices

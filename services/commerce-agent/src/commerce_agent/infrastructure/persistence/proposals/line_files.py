@@ -69,12 +69,13 @@ def quoted_file(content: Mapping[str, Any], *, is_from_customer: bool) -> LineFi
     if content_type is None or own_post(content, is_from_customer=is_from_customer) is None:
         return None
 
+    problem = None
     if content_type != ContentType.IMAGE:
         problem = UnreadReason.UNSUPPORTED
     elif picture is None:
         problem = UnreadReason.NOT_LOADED
-    else:
-        problem = UnreadReason.ONLY_PREVIEW if stored.get(IS_PREVIEW) else None
+    elif stored.get(IS_PREVIEW):
+        problem = UnreadReason.ONLY_PREVIEW
     return LineFile(
         content_type=content_type, is_from_customer=False, picture=picture, problem=problem
     )
