@@ -19,6 +19,7 @@ from commerce_agent.application.ports.channels import (
 )
 from commerce_agent.application.ports.inbound import OUT_OF_ORDER_RETENTION
 from commerce_agent.application.services.channels.hearing import end_wait
+from commerce_agent.application.services.conversations.forgotten_messages import is_forgotten
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.customer_messages import open_conversation
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -162,8 +163,10 @@ class HistoryBackfillService:
                 unknown = await uow.history.unknown_ids(channel.id, [n for n, _ in named])
                 missed = [message for native, message in named if native in unknown]
                 for message in missed:
+                    sent_at = read_timestamp(message.get("timestamp"))
+                    if await is_forgotten(uow, chat, sent_at):
+                        continue
                     if await uow.inbox.put(channel.id, _as_event(channel, message, me)):
-                        sent_at = read_timestamp(message.get("timestamp"))
                         found.append(sent_at or since)
                 await uow.commit()
             if missed:
