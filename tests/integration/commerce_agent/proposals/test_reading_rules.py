@@ -5,6 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from gateway.application.services.conversations.personal_chats import PersonalChats
 from shared.messaging.port import Queue, Task
 from tests.support.commerce.agent import gateways as gateways
@@ -49,7 +50,9 @@ async def is_paused(chat):
     "texts", [["pinjaman cepat"], ["> PIN-nya 4821"], ["halo", "> Selamat datang"]]
 )
 async def test_a_one_sided_chat_reaches_no_model(chat, texts):
-    await chat.env.db.execute("UPDATE channels SET auto_reply_texts = $1", ["Selamat datang"])
+    await chat.env.db.execute(
+        "UPDATE channels SET greeting_text = 'Selamat datang', away_text = ''"
+    )
     await chat.says(*texts)
     await chat.read(proposes())
 
@@ -157,3 +160,13 @@ async def test_another_model_reads_a_garbled_chat_even_after_days(chat):
 
     assert await calls_after(chat, 1, proposes(orders=[ORDER])) == 1
     assert len(await chat.proposals()) == 1
+
+
+@pytest.mark.parametrize(("more", "waits"), [([], False), (["tolong kirim nota"], True)])
+async def test_a_decided_card_ends_the_wait_of_its_messages(chat, more, waits):
+    await chat.says(*SALE, "barusan sy tf ya", *more)
+    await chat.read(proposes(orders=[ORDER], payments=[{"messages": [3], "order": "new1"}]))
+    _, payment = await chat.proposals()
+    await chat.decide(payment, ProposalStatus.ACCEPTED)
+
+    assert ((await chat.env.conversation())["waiting_since"] is not None) is waits

@@ -46,8 +46,10 @@ async def test_an_open_order_stands_for_both_sides(assisted):
 
 
 @pytest.mark.quick
-async def test_a_paused_chat_is_listed_and_waits_for_no_reply(paused, home):
-    assert await home() == {"Chats that look personal": 1}
+async def test_a_paused_chat_is_listed_and_waits_for_no_reply(paused):
+    home = await paused.page("/console/home")
+    assert "Chats that look personal" in home
+    assert "Chats waiting for a person" not in home
     assert "Has new messages" in await paused.page()
     assert not await is_readable(paused, is_asked=True)
 
@@ -77,7 +79,7 @@ async def test_an_order_ends_the_pause_and_a_stale_tap_erases_nothing(paused):
 @pytest.mark.parametrize("action", ["allow-reading", "make-private"])
 async def test_a_program_decides_without_erasing(paused, work, action):
     [chat] = (await work.must("GET", "/personal-chats"))["data"]
-    await work.must("POST", f"/personal-chats/{chat['conversation_id']}/{action}", {})
+    await work.ask("POST", f"/personal-chats/{chat['conversation_id']}/{action}", {})
 
     assert (await work.must("GET", "/personal-chats"))["data"] == []
     assert await paused.stored("messages", "id")

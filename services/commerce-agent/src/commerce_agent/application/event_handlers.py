@@ -154,7 +154,7 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
         OrderCancelled | OrderExpired | OrderRefunded | OrderReversed
         | OrderDelivered: resolve_called_off,
     }),
-    "agreed recaps": ForEach({
+    "messages of decided cards": ForEach({
         ProposalClosed: settle_yes,
     }),
     "proposals": Batch({

@@ -20,6 +20,8 @@ def chat_mode(channel: Channel, customer: Customer) -> AiMode | None:
 
 def may_model_read(channel: Channel, customer: Customer) -> bool:
     """Check the number's and the contact's part of `may_reach_model`, which is the whole rule."""
+    if channel.is_own(customer.addresses):
+        return False
     return customer.ai_mode is not AiMode.PRIVATE and not channel.awaits_private_contacts
 
 

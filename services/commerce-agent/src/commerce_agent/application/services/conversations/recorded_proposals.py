@@ -14,6 +14,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import (
+    ProposalKind,
     ProposedOrder,
     ProposedPayment,
     ProposedReply,
@@ -79,16 +80,32 @@ async def check_new_proposals(uow: UnitOfWork, events: Sequence[ProposalCreated]
 
 
 async def settle_yes(uow: UnitOfWork, event: ProposalClosed) -> None:
-    """End the wait of a yes to a recap once staff have decided, or the AI would answer it later."""
+    """End the wait of the messages that staff's decision on a card has dealt with.
+
+    These are a yes to a recap, which the AI would otherwise answer later, and in an assisted chat
+    the messages that the card quotes, such as "sudah tf".
+    """
     proposal = await uow.proposals.get(event.proposal_id)
     content = proposal.content
-    if not isinstance(content, ProposedOrder) or content.recap is None:
+    if proposal.status is ProposalStatus.WITHDRAWN or content.kind is ProposalKind.REPLY:
         return
-    if proposal.status is not ProposalStatus.WITHDRAWN:
-        conversation = await uow.conversations.get(event.conversation_id)
-        resolution = MessageResolution.NOTHING_TO_ANSWER
-        await uow.messages.settle(conversation.id, resolution, until=content.agreed_at)
-        await settle_waiting(uow, conversation)
+    conversation = await uow.conversations.get(event.conversation_id)
+    if isinstance(content, ProposedOrder) and content.recap is not None:
+        until = content.agreed_at
+    elif conversation.is_assisted and await _quotes_all_waiting(uow, proposal):
+        until = None
+    else:
+        return
+    await uow.messages.settle(conversation.id, MessageResolution.NOTHING_TO_ANSWER, until=until)
+    await settle_waiting(uow, conversation)
+
+
+async def _quotes_all_waiting(uow: UnitOfWork, proposal: Proposal) -> bool:
+    """Check that messages wait, that the card quotes each, and that none also asks something."""
+    waiting = await uow.messages.recent_from_customer(proposal.conversation_id, None)
+    return bool(waiting) and all(
+        message.id in proposal.quoted_ids and "?" not in (message.body or "") for message in waiting
+    )
 
 
 def in_recording_order(proposals: Iterable[Proposal]) -> list[Proposal]:

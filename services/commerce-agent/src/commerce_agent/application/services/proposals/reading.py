@@ -48,7 +48,6 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
-from commerce_agent.domain.services.ai_modes import may_model_read
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, TurnId
@@ -285,7 +284,7 @@ async def _should_read(uow: UnitOfWork, conversation: Conversation) -> bool:
         else:
             conversation.finish_reading()
         return False
-    if tenant.ai_paused_at or not tenant.is_active or not may_model_read(channel, customer):
+    if tenant.ai_paused_at or not tenant.is_active or channel.awaits_private_contacts:
         raise Postpone(_RETRY_DELAY)
     if conversation.awaits_earlier(await uow.now()):
         raise Postpone(timedelta(seconds=1))

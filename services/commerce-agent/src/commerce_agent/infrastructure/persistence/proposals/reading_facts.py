@@ -16,6 +16,7 @@ from commerce_agent.infrastructure.persistence.tables import (
     messages,
     webhook_endpoints,
 )
+from shared.channels.events import BROADCAST_LIST
 from shared.kernel.ids import ConversationId
 from shared.persistence.tables import sends
 
@@ -26,7 +27,7 @@ class SqlReadingFacts(TenantStore):
     async def have_both_written(self, conversation_id: ConversationId) -> bool:
         chat = {"tenant_id": self._tenant_id, "conversation_id": conversation_id}
         has_mark = messages.c.content.has_key
-        to_many = has_mark("broadcast_list")
+        to_many = has_mark(BROADCAST_LIST)
         by_contact = messages.c.direction == "in"
         by_staff = ~(by_contact | has_mark(AUTOMATIC) | has_mark(THROUGH_API))
 
