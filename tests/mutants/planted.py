@@ -16,6 +16,7 @@ from tests.mutants.money.payment_mutants import MONEY
 from tests.mutants.money.payout_mutants import PAYOUTS
 from tests.mutants.money.pricing_mutants import PRICING
 from tests.mutants.money.proposal_mutants import PROPOSALS
+from tests.mutants.money.reading_mutants import READING_RULES
 from tests.mutants.money.receipt_mutants import RECEIPTS
 from tests.mutants.money.refund_mutants import REFUNDS
 from tests.mutants.money.report_mutants import PROFIT
@@ -56,6 +57,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Delivery", SHIPPING),
     ("Custom tools", CUSTOM_TOOLS),
     ("Proposals", PROPOSALS),
+    ("Reading rules", READING_RULES),
     ("Intake", INTAKE),
     ("Retention", RETENTION),
     ("Between tenants", TENANCY),

@@ -34,7 +34,14 @@ def withdraws(name, *messages):
     return proposes(withdraw=[{"id": name, "messages": list(messages)}])
 
 
+async def wrote_long_ago(chat):
+    """Make the chat one that a model may read, with a message that is too old to be numbered."""
+    await chat.says("> halo kak")
+    await chat.env.db.execute("UPDATE messages SET sent_at = sent_at - interval '20 days'")
+
+
 async def asked(chat):
+    await wrote_long_ago(chat)
     await chat.says("utang brownies 50rb sudah tf")
     await chat.read(pays(1, confirmed=False, note="brownies", method="bank_transfer"))
     [question] = await chat.proposals()
@@ -76,6 +83,7 @@ async def test_her_reaction_answers_a_claim_and_confirms_nothing(chat):
 
 
 async def test_one_message_can_confirm_two_questions(chat):
+    await wrote_long_ago(chat)
     await chat.says("tf 50rb buat brownies", "tf 50rb lagi buat bolu")
     claims = [{"messages": [number], "amount": 50000, "confirmed": False} for number in (1, 2)]
     await chat.read(proposes(payments=claims))

@@ -5,8 +5,10 @@ import pytest_asyncio
 
 from commerce_agent.application.services.conversations.assisted_chats import may_reach_model
 from tests.support.commerce.own_number.cards import sale as sale
+from tests.support.gateway.app import a_key
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
+from tests.support.gateway.orders import OrdersApi
 
 
 async def set_chat(sale, changes):
@@ -79,7 +81,8 @@ async def test_an_order_ends_the_pause_and_a_stale_tap_erases_nothing(paused):
 @pytest.mark.parametrize("action", ["allow-reading", "make-private"])
 async def test_a_program_decides_without_erasing(paused, work, action):
     [chat] = (await work.must("GET", "/personal-chats"))["data"]
-    await work.ask("POST", f"/personal-chats/{chat['conversation_id']}/{action}", {})
+    api = OrdersApi(paused.http, work.shop, await a_key(work.db, work.shop))
+    await api.ask("POST", f"/personal-chats/{chat['conversation_id']}/{action}", {})
 
     assert (await work.must("GET", "/personal-chats"))["data"] == []
     assert await paused.stored("messages", "id")
