@@ -90,7 +90,7 @@ PROPOSALS = (
         name="money-for-no-order-pays-a-tab",
         breaks="money for a debt that the books lack lowers another debt",
         file=f"{AGENT}/domain/services/proposals/payment_plans.py",
-        old="    if proposed.is_outside_books:",
+        old="    if proposed.is_outside_books and not is_entered:",
         new="    if False:",
         tests=(f"{_QUESTIONS}::test_she_chooses_what_money_for_no_order_pays",),
         says="== books",

@@ -11,6 +11,7 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.domain.entities.proposals.content import PaymentBasis
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.orders.deals import DealTerms
 from shared.kernel.clock import utc_now
 from tests.support.commerce.own_number.cards import PAGE, rp
@@ -19,7 +20,7 @@ from tests.support.gateway.app import a_key
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import audit_books
-from tests.support.gateway.orders import OrdersApi
+from tests.support.gateway.orders import SELLING, OrdersApi
 from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.work import lines_of, send_proof
 
@@ -411,3 +412,108 @@ async def test_an_order_is_paid_from_the_money_that_she_holds(sale):
     assert await sale.tap(order, held=held, payment=payment) == "done"
     assert await sale.books() == [(83_000, 83_000), (200_000, 200_000)]
     assert await sale.stored("payments", "unapplied") == [0, 0]
+
+
+@pytest.mark.parametrize("is_old", [True, False])
+async def test_the_rest_of_an_old_debt_stays_due_and_the_next_instalment_pays_it(sale, is_old):
+    day = utc_now() + timedelta(days=25)
+    debt = {"is_outside_books": True, "old_debt_total": rp(170_000)}
+    first = await sale.payment(None, 100_000, pay_by=day, **debt)
+    page = await sale.page()
+    assert "Rp170.000 is entered as an old debt." in page
+    assert "Rp70.000 will still be due." in page
+
+    assert await press(sale, first, "Record: Cash") == "done"
+    await sale.run_tasks()
+    assert await sale.stored("orders", "total, paid, due_at") == [(170_000, 100_000, day)]
+
+    assert await sale.tap(await sale.payment(None, 70_000, **debt if is_old else {})) == "done"
+    assert await sale.books() == [(170_000, 170_000)]
+    assert await sale.stored("sends", "body") == []
+
+
+async def test_one_sum_pays_its_order_and_a_part_of_an_old_debt(sale):
+    debt = {"is_outside_books": True, "old_debt_total": rp(170_000)}
+    await sale.tap(await sale.payment(await sale.tab(60_000), 160_000, **debt))
+    assert await sale.books() == [(60_000, 60_000), (170_000, 100_000)]
+
+
+@pytest.mark.parametrize("is_named", [True, False])
+async def test_an_agreed_day_reaches_the_named_debt_or_else_all(sale, is_named):
+    day = utc_now() + timedelta(days=25)
+    order = await sale.tab(590_000)
+    await sale.tab(80_000, hours_ago=24)
+    payment = await sale.payment(order if is_named else None, 200_000, pay_by=day)
+    assert "Pays the rest by" in await sale.page()
+    _, agent = await console_member(sale.work.db, sale.work.shop, "agent")
+    assert await sale.tap(payment, member=agent) == "scope_missing"
+
+    assert await sale.tap(payment) == "done"
+    assert [due == day for due in await sale.stored("orders", "due_at")] == [True, not is_named]
+
+
+async def test_a_day_for_the_rest_lets_no_goods_leave(sale):
+    day = utc_now() + timedelta(days=25)
+    order = await sale.order()
+    await sale.payment(order, 50_000, pay_by=day)
+    await press(sale, order, "Record with its payment")
+    assert await sale.stored("orders", "paid, due_at, collect_later") == [(50_000, day, False)]
+
+
+@pytest.mark.parametrize("form", [{}, {"terms": "claimed"}])
+async def test_a_day_that_only_the_customer_names_needs_her_tick(sale, form):
+    day = utc_now() + timedelta(days=25)
+    payment = await sale.payment(await sale.tab(590_000), 200_000, claimed_pay_by=day)
+    assert "Tick it if you agree" in await sale.page()
+
+    assert await sale.tap(payment, **form) == "done"
+    assert (await sale.stored("orders", "due_at") == [day]) is bool(form)
+
+
+@pytest.mark.parametrize("questions", [True, False])
+async def test_a_program_moves_a_day_only_if_it_asks_for_questions(sale, work, questions):
+    day = utc_now() + timedelta(days=25)
+    payment = await sale.payment(await sale.tab(590_000), 200_000, pay_by=day)
+    await work.must("POST", f"/proposals/{payment}/accept", {"questions": questions})
+    assert (await sale.stored("orders", "due_at") == [day]) is questions
+
+
+@pytest.mark.parametrize(
+    ("said", "named_fee", "charges"),
+    [
+        (200_000, None, {}),
+        (204_000, None, {"shipping": 4_000}),
+        (190_000, None, {"discount": -10_000}),
+        (200_000, rp(10_000), {"shipping": 10_000, "discount": -10_000}),
+    ],
+)
+async def test_her_lower_total_first_lowers_a_fee_that_nobody_named(sale, said, named_fee, charges):
+    await sale.work.must("PUT", "/selling", SELLING | {"shipping": {"flat_fee": 10_000}})
+    delivery = Delivery(method=DeliveryMethod.SHIPPING, address="Griya Asri F7, Bandung")
+    deal = DealTerms(shipping_fee=named_fee)
+    order = await sale.order(delivery=delivery, deal=deal, stated_total=rp(said))
+    total = f"Rp{said // 1000}.000"
+    assert re.findall(r"Rp[\d.]+", await sale.page())[0] == total
+
+    assert await press(sale, order, f"Record: {total}, as in the chat") == "done"
+    booked = (await sale.work.must("GET", f"/orders/{order}"))["charges"]
+    assert {charge["kind"]: charge["amount"]["amount"] for charge in booked} == charges
+
+
+@pytest.mark.parametrize("answer", ["Yes, record it so", "No, on my terms"])
+async def test_each_answer_about_credit_names_what_it_books(sale, work, answer):
+    own = work.sale(stated_total=rp(170_000))
+    order = await work.propose(sale.chat, replace(own, claimed=replace(own, on_credit=True)))
+    assert await press(sale, order, f"{answer}: Rp170.000") == "done"
+    assert await sale.books() == [(170_000, 0)]
+
+
+async def test_a_question_names_her_own_words_and_what_a_no_leaves(sale):
+    fields = {"basis": PaymentBasis.ANSWERED, "has_unclear_amount": True}
+    payment = await sale.payment(await sale.order(), 88_000, **fields)
+    page = await sale.page()
+    assert "You wrote that money came" in page
+    assert "If not, record the order on its card" in page
+
+    await press(sale, payment, "No, it has not come")
+    assert await sale.stored("proposals", "status") == ["open", "dismissed"]

@@ -61,6 +61,8 @@ def as_chosen(review: ProposalReview, acceptance: Acceptance) -> ProposalReview:
     """Apply the terms, the amount and the use that staff chose. Raises `ProposalTotalChanged`."""
     content = review.proposal.content
     if isinstance(content, ProposedPayment):
+        if acceptance.terms is OtherTerms.CLAIMED:
+            content = replace(content, pay_by=content.claimed_pay_by or content.pay_by)
         method = acceptance.method_of(content)
         return choose_plan(
             review, replace(content, method=method), acceptance.amount, acceptance.use

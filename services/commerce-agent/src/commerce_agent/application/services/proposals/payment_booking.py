@@ -24,6 +24,7 @@ from commerce_agent.application.services.proposals.payments import (
     close_quoted_proofs,
     lock_dues,
     require_same_dues,
+    set_payday,
 )
 from commerce_agent.application.services.proposals.review import ProposalReview
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
@@ -69,6 +70,7 @@ class PaymentBooking:
 
             async with self.uow(tenant_id) as uow:
                 proposal, _ = await lock_proposal(uow, review.proposal.id)
+                await set_payday(uow, review.plans[0], old_debt_id, actor=acceptance.actor)
                 options = ReceiptOptions(
                     paid_at=min(proposed.paid_at, await uow.now()),  # a phone's clock can be ahead
                     paid_into=acceptance.paid_into,

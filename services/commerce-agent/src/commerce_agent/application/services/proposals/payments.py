@@ -7,8 +7,10 @@ from dataclasses import replace
 from commerce_agent.application.services.conversations.recorded_proposals import InBooks
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
+from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.proof_filing import close_proofs
+from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import OrderNotFound
@@ -24,6 +26,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
 from commerce_agent.domain.services.payments.near_amounts import round_order
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh
 from commerce_agent.domain.services.proposals.payment_plans import (
+    PaymentPlan,
     PaymentUse,
     amount_to_book,
     plan_payment,
@@ -43,8 +46,11 @@ def review_payment(
 ) -> ProposalReview:
     """Work out what a payment pays, or which of the chat's ``earlier`` proposals it waits for.
 
-    Unless it ``may_spread``, it can pay only the order that it names.
+    Unless it ``may_spread``, it can pay only the order that it names, and moves no day to pay.
     """
+    if not may_spread:
+        proposed = replace(proposed, pay_by=None, claimed_pay_by=None)
+        review = replace(review, proposal=replace(review.proposal, content=proposed))
     unrecorded = [each for each in earlier if not each.books.is_recorded]
     sale = next((each for each in earlier if each.proposal.sets_total_of(proposed.order_id)), None)
     parts = [
@@ -90,6 +96,27 @@ def require_same_dues(books: InBooks, *, seen: InBooks) -> None:
     """Raise `ProposalTotalChanged` unless a payment's plans still hold."""
     if _dues(books) != _dues(seen):
         raise ProposalTotalChanged
+
+
+async def set_payday(
+    uow: UnitOfWork, plan: PaymentPlan, old_debt_id: OrderId | None, *, actor: str
+) -> None:
+    """Move the day to pay of what a plan leaves due. It lets no goods leave unpaid."""
+    if plan.pay_by is None:
+        return
+    order_ids = [order.id for order in plan.postponed]
+    if old_debt_id is not None and plan.rest:
+        order_ids.append(old_debt_id)
+
+    at = await uow.now()
+    orders = await lock_orders(uow, order_ids)
+    for order in orders.values():
+        await resolve_overdue(uow, order, at=at)
+        if order.collect_later:
+            order.allow_collect_later(at=at, due_at=plan.pay_by, actor=actor)
+        else:
+            order.keep_payment_deadline(plan.pay_by)
+        await process_rest(uow, order, at=at)
 
 
 async def book_plan(

@@ -19,6 +19,7 @@ from commerce_agent.application.services.proposals.payments import review_paymen
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import BankLine
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import (
@@ -27,11 +28,15 @@ from commerce_agent.domain.entities.proposals.proposal import (
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.services.proposals.stated_totals import (
     has_other_sum,
+    may_lower_fee,
+    stated_fees,
     stated_goods_totals,
+    with_fee,
     with_goods_total,
 )
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.money import Money
 
 _USUAL_PRICE_AGE: Final = timedelta(days=45)
 """Covers a customer who orders once a month."""
@@ -122,6 +127,10 @@ class ProposalReviews:
         order = review.order
         if order is None or review.problem or not has_other_sum(proposed, order):
             return None
+        if may_lower_fee(proposed, order):
+            lowered = await self._with_lower_fee(review, proposed, order)
+            if lowered is not None:
+                return lowered
         async with self.uow(order.tenant_id) as uow:
             language = (await uow.tenants.get(order.tenant_id)).language
 
@@ -129,6 +138,25 @@ class ProposalReviews:
             restated = with_goods_total(proposed, order, goods_total, language)
             priced = await self._price(review, restated)
             if priced.order and proposed.stated_total in (None, priced.total):
+                return priced
+        return None
+
+    async def _with_lower_fee(
+        self, review: ProposalReview, proposed: ProposedOrder, order: Order
+    ) -> ProposalReview | None:
+        """Take the difference off the usual fee, and only what remains off the goods."""
+        assert proposed.stated_total is not None
+        shipped_free = with_fee(proposed, Money(0, order.currency))
+        free = await self._price(review, shipped_free)
+        if free.problem or free.total is None:
+            return None
+        fees = stated_fees(proposed.stated_total, order, without_fee=free.total)
+        if not fees:
+            return await self._as_stated(free, shipped_free)
+
+        for fee in fees:
+            priced = await self._price(review, with_fee(proposed, fee))
+            if priced.total == proposed.stated_total:
                 return priced
         return None
 

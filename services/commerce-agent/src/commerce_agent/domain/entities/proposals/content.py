@@ -119,6 +119,14 @@ class ProposedPayment:
     """True if only the customer has taken it back. Staff are asked."""
     source_ids: tuple[UUID, ...] = ()
     """The pictures, voice notes and quoted posts that give an amount which code cannot prove."""
+    has_unclear_amount: bool = False
+    """True if staff wrote that money came, but the chat's numbers do not give its amount."""
+    old_debt_total: Money | None = None
+    """All of the debt that the books lack, if this money pays only a part of it."""
+    pay_by: datetime | None = None
+    """The day for what stays due, to which staff agreed."""
+    claimed_pay_by: datetime | None = None
+    """Such a day that only the customer names. Staff are asked."""
 
     @property
     def is_question(self) -> bool:

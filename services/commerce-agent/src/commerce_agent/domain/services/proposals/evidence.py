@@ -63,6 +63,20 @@ def customers_turn(line: TranscriptLine, transcript: Lines) -> list[TranscriptLi
     return of_customer(takewhile(lambda other: not of_staff([other]), later))
 
 
+def unanswered_claims(
+    source: TranscriptLine | None, quoted: Lines, transcript: Lines
+) -> list[TranscriptLine]:
+    """Return the customer's claims of a term without a number that no quote of staff follows.
+
+    If the model does not name its ``source``, all that the customer wrote last may claim it.
+    """
+    claims = of_customer(quoted if source is None else [source])
+    last = of_staff(quoted)[-1:]
+    if source is None and last and not answers(last, transcript, transcript):
+        claims += customers_turn(last[0], transcript)
+    return [line for line in claims if not answers([line], quoted, transcript)]
+
+
 def with_claims(quoted: Lines, claims: Lines, transcript: Lines) -> list[TranscriptLine]:
     """Add the customer's claims to the quotes, with staff's first answer if none is quoted."""
     wanted = [*quoted, *claims]

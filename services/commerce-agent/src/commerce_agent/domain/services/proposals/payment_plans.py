@@ -1,7 +1,8 @@
 """The ways in which a customer's money can be booked: on her orders, or as an old debt."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import datetime
 from enum import StrEnum
 from typing import Final
 
@@ -10,6 +11,7 @@ from commerce_agent.domain.entities.proposals.content import ProposedPayment
 from commerce_agent.domain.services.payments.amount_search import find_fits
 from commerce_agent.domain.services.payments.debts import by_age, outstanding_of, reached_by
 from commerce_agent.domain.services.payments.near_amounts import near_outstanding, settles_in_full
+from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.money import Money
 
@@ -35,12 +37,19 @@ class PaymentPlan:
     orders: Sequence[Order] = ()
     """The orders that it pays, in turn."""
     rest: Money | None = None
-    """The amount that stays due on them."""
+    """The amount that stays due on them, or on the old debt."""
     surplus: Money | None = None
     """The amount that stays the customer's, to refund or to use later."""
     old_debt: Money | None = None
     rounding: Money | None = None
     """The amount that is added to the last order's total."""
+    pay_by: datetime | None = None
+    """The new day to pay of the ``postponed`` orders, and of the old debt's rest."""
+    postponed: Sequence[Order] = ()
+
+    @property
+    def pays_opening_balance(self) -> bool:
+        return any(order.kind is SaleKind.OPENING_BALANCE for order in self.orders)
 
 
 def amount_to_book(
@@ -59,7 +68,8 @@ def plan_payment(
 ) -> list[PaymentPlan]:
     """Return the ways to book an amount, the likeliest first. ``debts`` are oldest first."""
     old_debt = PaymentPlan(use=PaymentUse.OLD_DEBT, old_debt=amount)
-    others = () if named and proposed.is_outside_books else debts
+    entered = [debt for debt in debts if debt.kind is SaleKind.OPENING_BALANCE]
+    others = entered if named and proposed.is_outside_books else debts
     orders = _orders_to_pay(amount.amount, named, others, proposed.method)
     if orders:
         plans = _plans_for(orders, amount, proposed.method)
@@ -68,9 +78,36 @@ def plan_payment(
     if not (named and orders):
         plans.append(old_debt)
 
-    if proposed.is_outside_books:
+    # An earlier instalment may have entered the old debt since the chat was read.
+    is_entered = plans[0].pays_opening_balance and plans[0].surplus is None
+    if proposed.is_outside_books and not is_entered:
         plans.sort(key=lambda plan: plan.old_debt.amount if plan.old_debt else 0, reverse=True)
-    return plans
+    plans = [_with_whole_debt(plan, proposed.old_debt_total) for plan in plans]
+    return [_with_payday(plan, proposed.pay_by, named, debts) for plan in plans]
+
+
+def _with_whole_debt(plan: PaymentPlan, total: Money | None) -> PaymentPlan:
+    paid = plan.old_debt
+    if paid is None or total is None or total.amount <= paid.amount or plan.pays_opening_balance:
+        return plan
+    return replace(plan, old_debt=total, rest=Money(total.amount - paid.amount, total.currency))
+
+
+def _with_payday(
+    plan: PaymentPlan, pay_by: datetime | None, named: Order | None, debts: Sequence[Order]
+) -> PaymentPlan:
+    """Give the day to the debt that the chat names if some of it stays, or else to all debts."""
+    if pay_by is None:
+        return plan
+    if plan.old_debt and plan.rest:
+        return replace(plan, pay_by=pay_by)
+
+    staying = [plan.orders[-1]] if plan.rest else []
+    if named not in staying:
+        reached = {order.id for order in plan.orders}
+        staying += [debt for debt in debts if debt.owes_rest and debt.id not in reached]
+    postponed = [order for order in staying if order.due_at is None or order.due_at < pay_by]
+    return replace(plan, pay_by=pay_by, postponed=postponed) if postponed else plan
 
 
 def _orders_to_pay(

@@ -48,13 +48,15 @@ def weigh_payment(
     has_amount = amount in (None, *known_amounts) or is_named
     reported = replace(reported, source_ids=_source_ids(amount, lines, transcript))
     is_stated = any(line.has_words for line in last_words)
+    has_amount |= _is_net_of_change(amount, lines, last_words)
     if reported.basis is PaymentBasis.STAFF and is_stated and has_amount:
         return replace(reported, paid_at=last_words[-1].at), lines
 
     is_answered = answers(claims, lines, transcript)
     basis = PaymentBasis.ANSWERED if is_answered else PaymentBasis.CUSTOMER
     claimed_at = max(line.at for line in claims or quoted)
-    return replace(reported, basis=basis, paid_at=claimed_at), lines
+    is_unclear = reported.basis is PaymentBasis.STAFF and is_stated
+    return replace(reported, basis=basis, paid_at=claimed_at, has_unclear_amount=is_unclear), lines
 
 
 def repeats_payment(
@@ -91,6 +93,9 @@ def with_details_of(old: ProposedPayment, new: ProposedPayment) -> ProposedPayme
         method=new.method or old.method,
         note=new.note or old.note,
         is_outside_books=new.is_outside_books or old.is_outside_books,
+        old_debt_total=old.old_debt_total,
+        pay_by=old.pay_by,
+        claimed_pay_by=old.claimed_pay_by,
         paid_before=old.paid_before if has_same_order else new.paid_before,
     )
 
@@ -129,6 +134,14 @@ def _agreeing_lines(proposal: Proposal, transcript: Lines) -> Iterator[Transcrip
         total = proposal.content.stated_total
         yield from lines[:1]
         yield from [line for line in lines if _names([line], total)][:1]
+
+
+def _is_net_of_change(amount: Money | None, lines: Lines, last_words: Lines) -> bool:
+    """Check for a sum in the lines less one that staff name: "uangnya 100 kembali 12" is 88."""
+    if amount is None:
+        return False
+    handed = {as_number(amount) + change for change in amounts_in(last_words)}
+    return not handed.isdisjoint(amounts_in(lines))
 
 
 def _shows_money(lines: Lines, amount: Money | None) -> bool:

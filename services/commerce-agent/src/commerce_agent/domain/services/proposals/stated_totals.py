@@ -16,6 +16,28 @@ def has_other_sum(proposed: ProposedOrder, order: Order) -> bool:
     return proposed.deal.goods_total not in (None, order.goods_total)
 
 
+def may_lower_fee(proposed: ProposedOrder, order: Order) -> bool:
+    """Check whether staff named a lower total, and neither they nor a recap named the fee."""
+    stated = proposed.stated_total
+    if stated is None or proposed.deal.shipping_fee is not None or proposed.basket_id:
+        return False
+    return stated.amount < order.total.amount and sum_of(order.charges, ChargeKind.SHIPPING) > 0
+
+
+def stated_fees(stated: Money, order: Order, *, without_fee: Money) -> list[Money]:
+    """Return what shipping may have to cost for the named total. The fee may be taxed."""
+    room = stated.amount - without_fee.amount
+    if room < 0:
+        return []
+    usual = sum_of(order.charges, ChargeKind.SHIPPING)
+    fee = usual * room // (order.total.amount - without_fee.amount)
+    return [Money(guess, order.currency) for guess in (fee, fee + 1)]
+
+
+def with_fee(proposed: ProposedOrder, fee: Money) -> ProposedOrder:
+    return replace(proposed, deal=replace(proposed.deal, shipping_fee=fee))
+
+
 def stated_goods_totals(proposed: ProposedOrder, order: Order) -> list[Money]:
     """Return what the goods may have to cost for the named sum. Pricing shows which is right."""
     if proposed.stated_total is None:

@@ -14,11 +14,11 @@ from commerce_agent.domain.services.proposals.evidence import (
     amounts_in,
     answers,
     as_number,
-    customers_turn,
     numbers_in,
     of_customer,
     of_staff,
     posts_in,
+    unanswered_claims,
     unproved_sources,
     with_claims,
 )
@@ -193,21 +193,11 @@ class TermsCheck:
         return not written.isdisjoint(readings | repeated)
 
     def _is_granted(self, favour: Favour) -> bool:
-        """Check a term without a number, and note its claim.
-
-        If the model does not say where it stands, all that the customer wrote last may claim it.
-        """
+        """Check a term without a number, and note its claim."""
         source = self.said_in.get(favour)
-        if source is None:
-            last = of_staff(self.quoted)[-1]
-            claims = of_customer(self.quoted)
-            if not answers([last], self.transcript, self.transcript):
-                claims += customers_turn(last, self.transcript)
-        else:
-            claims = of_customer([source])
+        if source is not None:
             self._sources.append(source)
-
-        unanswered = [line for line in claims if not answers([line], self.quoted, self.transcript)]
+        unanswered = unanswered_claims(source, self.quoted, self.transcript)
         self._claims += unanswered
         return not unanswered
 

@@ -70,6 +70,11 @@ class PaymentArguments(ToolArguments):
     old_debt: Annotated[
         bool, Field(description="All or some of it is for a debt that <books> lacks")
     ] = False
+    old_debt_total: Annotated[
+        Amount, Field(description="That debt before this money, if some of it stays")
+    ] = None
+    pay_by: Annotated[str | None, Field(description="YYYY-MM-DD, if named for the rest")] = None
+    pay_by_said_in: Annotated[int | None, Field(description="That message's number")] = None
     amount: Annotated[Amount, Field(description="If the chat or a receipt names it")] = None
     method: Literal["cash", "bank_transfer", "qris"] | None = None
     replaces: Annotated[str | None, Field(description="An open payment's id in <books>")] = None

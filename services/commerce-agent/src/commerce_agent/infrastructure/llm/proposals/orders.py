@@ -113,7 +113,7 @@ class OrderReader:
             else method,
             deposit=to_money(context, given.deposit or None),
             on_credit=given.on_credit,
-            pay_by=self._time(given.pay_by),
+            pay_by=local_time(context, given.pay_by),
             is_handed_over=given.handed_over,
             note=given.note,
         )
@@ -167,7 +167,8 @@ class OrderReader:
             pin = next((line.location for line in reversed(quoted) if line.location), None)
             address = given.address or _UNNAMED_ADDRESS[self.chat.turn.shop.language]
             delivery = Delivery(method=DeliveryMethod.SHIPPING, address=address, location=pin)
-        return replace(delivery, scheduled_for=self._time(given.time) or delivery.scheduled_for)
+        time = local_time(self.context, given.time)
+        return replace(delivery, scheduled_for=time or delivery.scheduled_for)
 
     def _usual_fee(self, delivery: Delivery) -> Money | None:
         """Return the shop's flat fee. ``None`` if the fee depends on the address."""
@@ -176,19 +177,20 @@ class OrderReader:
             return Money(0, self.context.currency)
         return None if rule.tiers else Money(rule.flat_fee, self.context.currency)
 
-    def _time(self, text: str | None) -> datetime | None:
-        """Read a local time. A day alone lasts until its end."""
-        if not text:
-            return None
-        try:
-            at = datetime.fromisoformat(text)
-        except ValueError as error:
-            raise Unfounded("Write a time as YYYY-MM-DD HH:MM.") from error
-        if abs(at.year - self.context.now.year) > 1:
-            raise Unfounded("The year of a time is wrong.")
-        if ":" not in text:
-            at = datetime.combine(at, END_OF_DAY)
-        return at.replace(tzinfo=at.tzinfo or ZoneInfo(self.context.timezone))
+
+def local_time(context: AgentContext, text: str | None) -> datetime | None:
+    """Read a local time. A day alone lasts until its end."""
+    if not text:
+        return None
+    try:
+        at = datetime.fromisoformat(text)
+    except ValueError as error:
+        raise Unfounded("Write a time as YYYY-MM-DD HH:MM.") from error
+    if abs(at.year - context.now.year) > 1:
+        raise Unfounded("The year of a time is wrong.")
+    if ":" not in text:
+        at = datetime.combine(at, END_OF_DAY)
+    return at.replace(tzinfo=at.tzinfo or ZoneInfo(context.timezone))
 
 
 def _as_change(content: ProposedOrder, changed: Order | Proposal) -> ProposedOrder:
@@ -199,6 +201,7 @@ def _as_change(content: ProposedOrder, changed: Order | Proposal) -> ProposedOrd
         except Conflict as error:
             raise Unfounded(
                 "Only staff can change that order. Propose only added items."
+                " Give a later day as pay_by of a payment, if there is one."
             ) from error
         return replace(content, replaces=changed.id)
     assert isinstance(changed.content, ProposedOrder)

@@ -37,6 +37,7 @@ from commerce_agent.domain.services.proposals.payments import (
     weigh_payment,
     with_details_of,
 )
+from commerce_agent.domain.services.proposals.rests import with_old_debt, with_payday
 from commerce_agent.domain.services.proposals.transcript import Lines, TranscriptLine
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
@@ -48,7 +49,7 @@ from commerce_agent.infrastructure.llm.proposals.arguments import (
     ProposeArguments,
     Withdrawal,
 )
-from commerce_agent.infrastructure.llm.proposals.orders import OrderReader
+from commerce_agent.infrastructure.llm.proposals.orders import OrderReader, local_time
 from commerce_agent.infrastructure.llm.proposals.prompt import book_ids, numbered
 from commerce_agent.infrastructure.llm.tool_calls import error_data
 from shared.kernel.errors import Conflict, Invalid, NotFound
@@ -178,11 +179,27 @@ class Resolver:
             proposals=[*self.chat.proposals, *self._proposals],
             known_amounts=known,
         )
+        content, rest_lines = self._with_rest(given, content, quoted)
+        lines = [line for line in self.chat.transcript if line in (*lines, *rest_lines)]
 
         if earlier is None:
             self._add(content, lines)
         else:
             self._renew_payment(earlier, content, lines)
+
+    def _with_rest(
+        self, given: PaymentArguments, payment: ProposedPayment, quoted: Lines
+    ) -> tuple[ProposedPayment, Lines]:
+        """Add what stays due, and its day. The money is proposed even if these are refused."""
+        transcript = self.chat.transcript
+        with self._noting("old_debt_total", is_entry=True):
+            if total := to_money(self.context, given.old_debt_total or None):
+                payment = with_old_debt(payment, total, transcript)
+        with self._noting("pay_by"):
+            if pay_by := local_time(self.context, given.pay_by):
+                source = next(iter(numbered(transcript, [given.pay_by_said_in or 0])), None)
+                return with_payday(payment, pay_by, source, quoted, transcript)
+        return payment, quoted
 
     def _paid_order(self, name: str | None) -> Order | Proposal | None:
         """Find a payment's order. Money for one that the books lack is proposed without it."""

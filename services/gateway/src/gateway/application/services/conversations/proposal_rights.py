@@ -28,8 +28,8 @@ def require_may_accept(caller: Caller, review: ProposalReview, method: ManualMet
         content.on_credit or content.is_handed_over
     )
     plan = review.plans[0] if review.plans else None
-    adds_old_debt = plan is not None and plan.old_debt is not None
-    if gives_credit or adds_old_debt or (method is not None and not method.is_taken_at_counter):
+    changes_debts = plan is not None and (plan.old_debt or plan.pay_by)
+    if gives_credit or changes_debts or (method is not None and not method.is_taken_at_counter):
         caller.require(Scope.PAYMENTS_RECORD)
     if plan is not None and not review.pays_only_its_order:
         caller.require_right(Right.MANAGE_ORDERS)

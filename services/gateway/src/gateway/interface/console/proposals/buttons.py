@@ -120,7 +120,11 @@ def _first_payment(
     if content.claimed or content.is_called_off or content.replaces or order.books.similar:
         return None
     payment = next((each for each in reviews if each.proposal.pays(order.proposal.id)), None)
-    return None if payment is None or payment.books.similar else payment
+    if payment is None or payment.books.similar:
+        return None
+    proposed = payment.proposal.content
+    assert isinstance(proposed, ProposedPayment)
+    return None if proposed.claimed_pay_by else payment
 
 
 def _with_payment(

@@ -65,7 +65,7 @@ ShopWriter = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 
 _QUESTIONS: Final = (
     "Include unsure payments and money for no known order, and let a payment pay the customer's"
-    " other debts."
+    " other debts and move their day to pay."
 )
 
 
@@ -137,6 +137,9 @@ class ProposalResponse(ResponseBody):
     order_id: UUID | None = Field(description="A payment's recorded or proposed order.")
     method: ManualMethod | None = Field(description="A payment's method, if the chat names it.")
     basis: PaymentBasis | None = Field(description="Whose words a payment rests on.")
+    pay_by: datetime | None = Field(description="The agreed day for what a payment leaves due.")
+    claimed_pay_by: datetime | None = Field(description="That day on the `claimed` terms.")
+    old_debt_total: MoneyAmount | None = Field(description="An old debt that it pays in part.")
     is_called_off: bool = Field(description="True if only the customer has taken it back.")
     recorded_as: UUID | None = Field(description="Its payment, or an order with another id.")
     review: ProposalReviewResponse | None = Field(description="Null once it is closed.")
@@ -155,6 +158,9 @@ class ProposalResponse(ResponseBody):
             order_id=payment.order_id if payment else None,
             method=payment.method if payment else None,
             basis=payment.basis if payment else None,
+            pay_by=payment.pay_by if payment else None,
+            claimed_pay_by=payment.claimed_pay_by if payment else None,
+            old_debt_total=payment.old_debt_total if payment else None,
             is_called_off=not isinstance(content, ProposedReply) and content.is_called_off,
             review=review,
         )
