@@ -14,7 +14,7 @@ READING_RULES = (
         old="if await uow.reading_facts.have_both_written(conversation.id):",
         new="if True:",
         tests=(f"{_RULES}::test_a_one_sided_chat_reaches_no_model",),
-        says="assert 1 == 0",
+        says="assert len(chat.model.calls) == 0",
     ),
     Mutant(
         name="personal-chat-is-read-again",
@@ -23,6 +23,6 @@ READING_RULES = (
         old="conversation.pause_as_personal(at=await uow.now())",
         new="pass",
         tests=(f"{_RULES}::test_a_personal_chat_reaches_the_model_once",),
-        says="assert 1 == 0",
+        says="assert await calls_after(chat, 25 * HOUR, proposes()) == 0",
     ),
 )
