@@ -40,6 +40,12 @@ DIFFERENCES = (
     ),
     Difference(
         release="0.6.0",
+        case="proposals: a reply",
+        now=None,
+        corrects="Privacy: a chat in which staff had never written went to the model unasked.",
+    ),
+    Difference(
+        release="0.6.0",
         case="proposed_payments: only the customer says so",
         now=[None, None, ["confirmed", 72_000, 0, 72_000]],
         corrects="Money that only the customer had claimed was proposed as received.",

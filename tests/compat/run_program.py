@@ -22,6 +22,7 @@ import httpx2
 
 from ai_platform.embedded.data_dir import DataDir
 from commerce_agent.infrastructure.persistence.tables import IS_UNREVIEWED_SQL
+from shared.messaging.port import Queue
 from shared.persistence.connect import connect
 from tests.compat.frozen import program, program_0_6
 from tests.support.bank.fake_moota import FakeMoota
@@ -46,6 +47,13 @@ _IS_DELIVERED = """
     SELECT NOT EXISTS (SELECT FROM webhook_endpoints p JOIN domain_events e USING (tenant_id)
                        WHERE tenant_id = $1 AND (e.tx, e.id) > (p.seen_tx, p.seen_id))
        AND NOT EXISTS (SELECT FROM webhook_deliveries WHERE tenant_id = $1 AND state = 'pending')
+    """
+_HAS_REPLY = "SELECT count(*) > 0 FROM proposals WHERE tenant_id = $1 AND kind = 'reply'"
+_ASK_FOR_READING = f"""
+    UPDATE conversations SET is_reading_asked = true, reading_due_at = platform_now()
+    WHERE tenant_id = $1 AND address = $2
+    RETURNING enqueue_task(gen_random_uuid(), tenant_id, '{Queue.CRM_TASKS.value}',
+        'conversation.reading', CAST(id AS text), '{{}}', NULL, NULL, 0, NULL, NULL)
     """
 _IS_SENT = "SELECT bool_and(state = 'sent') FROM sends WHERE tenant_id = $1"
 _IS_IDLE = """
@@ -329,6 +337,9 @@ class Shop:
         )
         await self.settle()
 
+    missing_cases: Sequence[str] = ()
+    """The cases whose result came only after a request that the program does not make."""
+
     async def chat_is_read(self, texts: Sequence[str], *, phone: str, **reading: Any) -> None:
         """Receive messages, and let the model propose at once. The owner's start with ">".
 
@@ -346,6 +357,11 @@ class Shop:
         self._llm.rule = lambda _: CallTools(("propose", reading))
         await self._database.execute(_READ_NOW, self.id, chat)
         await until(lambda: self._database.fetchval(_IS_READ, self.id, chat))
+        if "reply" in reading and not await self._database.fetchval(_HAS_REPLY, self.id):
+            # The program would stop here. Its case reports the loss, and the later ones still run.
+            self.missing_cases = ("a reply",)
+            await self._database.execute(_ASK_FOR_READING, self.id, chat)
+            await until(lambda: self._database.fetchval(_IS_READ, self.id, chat))
 
     async def chats_are_reviewed(self) -> None:
         """Wait until each chat has been checked for a lost sale."""
@@ -403,6 +419,7 @@ async def _run_part(up: Up, part: str, schedule: Schedule, *providers: Any) -> d
         shop = Shop(up, f"toko-{part}".replace("_", "-"), schedule, *providers)
         await shop.open(stack)
         seen = {f"{part}: {name}": value async for name, value in PARTS[part](shop)}
+        seen |= {f"{part}: {name}": None for name in shop.missing_cases}
         await schedule.wait_for(_CLOCK_SHIFTS[-1])
     return seen
 

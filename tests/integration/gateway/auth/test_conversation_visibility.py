@@ -59,7 +59,8 @@ async def test_no_operation_reaches_a_conversation_that_one_does_not_see(
         url = path.format(tenant_id=shop.id, **ids)
         body = None if method == "GET" else body_for(path)
         answer = await http.request(method, url, headers=stranger, json=body)
-        refusal = 403 if path.endswith("/correction") else 404  # no agent may correct a reply
+        is_for_admins = path.endswith("/correction") or "/personal-chats/" in path
+        refusal = 403 if is_for_admins else 404
         assert answer.status_code == refusal, (method, url, answer.text)
         assert "rahasia" not in answer.text
         asked += 1
