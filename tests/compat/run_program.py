@@ -53,7 +53,7 @@ _ASK_FOR_READING = f"""
     UPDATE conversations SET is_reading_asked = true, reading_due_at = platform_now()
     WHERE tenant_id = $1 AND address = $2
     RETURNING enqueue_task(gen_random_uuid(), tenant_id, '{Queue.CRM_TASKS.value}',
-        'conversation.reading', CAST(id AS text), '{{}}', NULL, NULL, 0, NULL, NULL)
+        'conversation.reading', CAST(id AS text), '{{}}', NULL, NULL, 0, NULL, 0)
     """
 _IS_SENT = "SELECT bool_and(state = 'sent') FROM sends WHERE tenant_id = $1"
 _IS_IDLE = """
