@@ -287,3 +287,14 @@ async def test_a_reading_proposes_the_hand_over_of_a_recorded_sale(chat):
 
     assert '"handed_over":"proposed already"' in chat.books
     assert await env.count("orders", "fulfilment_status = 'unfulfilled'") == 1
+
+
+async def test_a_smaller_order_that_she_agreed_to_holds_although_the_closing_ok_is_quoted(chat):
+    await chat.says("kopi aren 2", "> ok total 50rb")
+    await chat.read(proposes(orders=[ORDER]))
+    await chat.says("eh 1 aja deng", "> jadinya 25", "ok besok ambil")
+    change = {"messages": [1, 3, 4, 5], "items": [COFFEE | {"quantity": 1}], "replaces": "#1"}
+    await chat.read(proposes(orders=[change]))
+
+    [order] = await chat.proposals()
+    assert (order.content.lines[0].quantity, order.asks) == (1, False)

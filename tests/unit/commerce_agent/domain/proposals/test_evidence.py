@@ -182,3 +182,19 @@ def test_her_terms_stay_beside_a_claim():
     reported, order, _ = check(chat, {"free_shipping": 2, "credit": 3}, **terms)
 
     assert order == replace(reported, on_credit=False, claimed=reported)
+
+
+def test_a_total_that_she_clips_in_speech_holds_with_her_voice_note_as_its_source():
+    _, (request, answer) = parse("abon 2 | > ya udah seratus delapan lima aja")
+    lines = [request, replace(answer, is_spoken=True)]
+
+    order, _ = TermsCheck(
+        reported=replace(SALE, stated_total=rp(185_000)),
+        quoted=lines,
+        transcript=lines,
+        said_in={},
+        list_prices=[rp(93_000)],
+        usual_fee=rp(0),
+    ).run()
+
+    assert (order.stated_total, order.source_ids) == (rp(185_000), (answer.id,))

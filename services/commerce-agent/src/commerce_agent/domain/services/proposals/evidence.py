@@ -91,6 +91,12 @@ def has_staffs_word(quoted: Lines, proposal: Proposal, transcript: Lines) -> boo
     return any(line.written_at > proposal.created_at for line in last_words)
 
 
+def without_closing_lines(quoted: Lines) -> Lines:
+    """Leave out what the customer wrote after staff's last line, such as "ok"."""
+    own = of_staff(quoted)
+    return quoted[: quoted.index(own[-1]) + 1] if own else quoted
+
+
 def require_current(decisive: Lines) -> None:
     """Raise `Unfounded` if all of these lines are from before the number was linked."""
     if all(line.is_earlier for line in decisive):

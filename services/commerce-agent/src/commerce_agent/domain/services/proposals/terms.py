@@ -155,6 +155,9 @@ class TermsCheck:
         is_pictured = any(readings & line.pictured for line in self.transcript)
         if is_pictured and (is_no_less or not of_customer(naming)):
             return True
+        if not naming and (spoken := self._spoken_amounts()):
+            self._unproved_ids += spoken
+            return True
         if not naming and self.reported.has_unclear_amount:
             return False  # the model could not mend it, and the card warns
         if not naming:
@@ -184,6 +187,10 @@ class TermsCheck:
             return True
         self._claims.append(claim)
         return False
+
+    def _spoken_amounts(self) -> list[UUID]:
+        """Return staff's quoted voice notes with numbers. "Seratus delapan lima" may be 185."""
+        return [line.id for line in of_staff(self.quoted) if line.is_spoken and numbers_in([line])]
 
     def _is_repeated(self, claim: TranscriptLine, stated: Lines, readings: set[Decimal]) -> bool:
         """Check that the customer only repeats a quoted amount. "Jam 5" does not state "5rb"."""

@@ -31,6 +31,7 @@ from commerce_agent.domain.services.proposals.evidence import (
     require_current,
     require_sale,
     with_claims,
+    without_closing_lines,
 )
 from commerce_agent.domain.services.proposals.payments import (
     repeats_payment,
@@ -124,7 +125,7 @@ class Resolver:
 
         if not isinstance(changed, Proposal):
             return self._add(content, lines)
-        if not self._is_staffs_word(quoted, changed):
+        if not self._is_staffs_word(without_closing_lines(quoted), changed):
             if is_less(content, changed.content):
                 return self._call_off(changed, quoted)
             if all(line.written_at <= changed.created_at for line in lines):
