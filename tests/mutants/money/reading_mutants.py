@@ -14,7 +14,7 @@ READING_RULES = (
         old="if await uow.reading_facts.have_both_written(conversation.id):",
         new="if True:",
         tests=(f"{_RULES}::test_a_one_sided_chat_reaches_no_model",),
-        says="assert len(chat.model.calls) == 0",
+        says="assert not await chat.is_outdated()",
     ),
     Mutant(
         name="personal-chat-is-read-again",

@@ -107,3 +107,13 @@ async def test_a_linked_session_gets_lists_once_it_has_a_mode(own_number, gows, 
     await own_number.drain()
 
     assert session.config["ignore"] == {"groups": True, "broadcast": is_ignored}
+
+
+async def test_an_answer_that_overtakes_it_is_read(own_number):
+    await own_number.db.execute("UPDATE channels SET ai_mode = 'assist'")
+    offer = to_list(OFFER, BOTH)
+    await own_number.hears("mau 2")
+    assert (await own_number.conversation())["reading_due_at"] is None
+
+    await store(own_number, offer)
+    assert (await own_number.conversation())["reading_due_at"] is not None

@@ -162,3 +162,13 @@ async def test_a_hidden_address_that_only_a_message_named_is_read_with_codes_mas
     await run(env, "inbox.waha")
     await run(env)
     assert await earlier(env) == ["kode OTP ••••••"]
+
+
+async def test_an_earlier_message_of_the_other_side_schedules_the_reading(env, waha):
+    await env.db.execute("UPDATE channels SET ai_mode = 'assist'")
+    waha.remember(CUSTOMER, old(env, "40 x 22rb", from_me=True))
+    await env.hears("jadi ya")
+    assert (await env.conversation())["reading_due_at"] is None
+
+    await run(env)
+    assert (await env.conversation())["reading_due_at"] is not None

@@ -1,10 +1,13 @@
 """Which assisted chats a model reads, when, and how often."""
 
 import time
-from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from commerce_agent.application.services.conversations.failed_readings import retry_failed_readings
+from commerce_agent.application.services.customers.merge import merge_customers
+from commerce_agent.application.services.proposals.requests import ReadingRequests
+from commerce_agent.application.tasks import reading_task
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from gateway.application.services.conversations.personal_chats import PersonalChats
 from shared.messaging.port import Queue, Task
@@ -22,12 +25,6 @@ ORDER = {
     "items": [{"product": "Es Kopi Susu Gula Aren Regular", "quantity": 2}],
 }
 PROSE = ["Baik, sudah saya catat."] * 5
-
-
-async def at_nine(chat):
-    """Go to 09:00 in Jakarta."""
-    now = datetime.now(UTC)
-    await chat.wait((now.replace(hour=2, minute=0) + timedelta(days=1) - now).total_seconds())
 
 
 async def calls_after(chat, seconds, *answers):
@@ -54,10 +51,13 @@ async def test_a_one_sided_chat_reaches_no_model(chat, texts):
         "UPDATE channels SET greeting_text = 'Selamat datang', away_text = ''"
     )
     await chat.says(*texts)
-    await chat.read(proposes())
-
-    assert len(chat.model.calls) == 0
     assert not await chat.is_outdated()
+
+    requests = ReadingRequests(lambda _: chat.uow())
+    await requests.read_now(chat.env.tenant)
+    assert await calls_after(chat, 25 * HOUR, proposes()) == 0
+    await requests.read_now(chat.env.tenant, await chat.env.conversation_id())
+    assert await calls_after(chat, 1, proposes()) == 1
 
 
 async def test_her_reaction_is_her_side(chat):
@@ -69,7 +69,7 @@ async def test_her_reaction_is_her_side(chat):
 
 
 async def test_one_call_before_the_evening_alert_covers_a_day(chat):
-    await at_nine(chat)
+    await chat.wait_until_nine()
     for text in (*SALE, "bisa diantar?", "> bisa", "jam berapa?"):
         await chat.says(text)
         assert await calls_after(chat, 2 * HOUR) == 0
@@ -79,7 +79,7 @@ async def test_one_call_before_the_evening_alert_covers_a_day(chat):
 
 
 async def test_a_closing_message_is_read_before_it_is_overdue(chat):
-    await at_nine(chat)
+    await chat.wait_until_nine()
     await chat.says(*SALE, "ok")
 
     assert await calls_after(chat, 45 * 60) == 0
@@ -170,3 +170,93 @@ async def test_a_decided_card_ends_the_wait_of_its_messages(chat, more, waits):
     await chat.decide(payment, ProposalStatus.ACCEPTED)
 
     assert ((await chat.env.conversation())["waiting_since"] is not None) is waits
+
+
+@pytest.mark.parametrize(
+    ("scopes", "ended", "calls"),
+    [
+        (["*"], "NULL, NULL", 1),
+        (["conversations:write", "orders:read"], "NULL, NULL", 1),
+        (["orders:read"], "NULL, NULL", 0),
+        (["*"], "now(), NULL", 0),
+        (["*"], "NULL, now()", 0),
+    ],
+)
+async def test_a_key_for_proposals_keeps_the_three_minutes(chat, scopes, ended, calls):
+    await chat.env.db.execute(
+        "INSERT INTO api_keys (id, tenant_id, name, prefix, digest, scopes, revoked_at, expires_at)"
+        f" VALUES (gen_random_uuid(), $1, 'till', md5(random()::text), '', $2, {ended})",
+        chat.env.tenant,
+        scopes,
+    )
+    await chat.wait_until_nine()
+    await chat.says(*SALE)
+
+    assert await chat.env.count("queue_messages", "payload->>'drafts_reply' = 'true'") == calls
+    assert await calls_after(chat, 181, proposes()) == calls
+
+
+async def test_a_retry_keeps_its_time_and_its_success_resolves_the_ticket(chat):
+    await chat.wait_until_nine()
+    for _ in range(2):
+        await chat.says(*SALE)
+        await chat.read(*PROSE)
+        await read_another_chat(chat)
+        assert await calls_after(chat, 1, *PROSE) == 0
+        assert await chat.env.count("tickets", "status <> 'resolved'") == 1
+
+        assert await calls_after(chat, 600, proposes()) == 1
+        assert await chat.env.count("tickets", "status <> 'resolved'") == 0
+
+
+@pytest.mark.parametrize("is_new_model", [True, False])
+async def test_a_retry_keeps_a_request_for_a_reply(chat, is_new_model):
+    await chat.says(*SALE)
+    await chat.read(*PROSE)
+    async with chat.uow() as uow:
+        await uow.tx.enqueue(reading_task(await chat.env.conversation_id(), must_reply=True))
+        await uow.commit()
+    async with chat.uow() as uow:
+        await retry_failed_readings(uow, is_new_model=is_new_model)
+        await uow.commit()
+
+    assert await chat.env.count("queue_messages", "payload->>'must_reply' = 'true'") == 1
+
+
+async def test_all_of_a_long_pause_is_read_afterwards(chat):
+    await chat.env.db.execute("UPDATE tenants SET ai_paused_at = now()")
+    for texts in (SALE, FAMILY):
+        await chat.says(*texts)
+        assert await calls_after(chat, 12 * 24 * HOUR) == 0
+    await chat.env.db.execute("UPDATE tenants SET ai_paused_at = NULL")
+
+    assert await calls_after(chat, 2 * HOUR, proposes()) == 1
+    assert SALE[0] in chat.model.calls[-1][1].text
+
+
+@pytest.mark.parametrize("orders", [[], [ORDER]])
+async def test_a_change_that_cannot_matter_needs_no_reading(chat, orders):
+    await chat.says(*SALE)
+    await chat.read(proposes(orders=orders))
+    hooks = chat.env.hooks
+    for text, is_hers in ((SALE[0], False), ("siap", True)):
+        await chat.deliver(hooks.edited(await chat.native_id(text), text, from_me=is_hers))
+    assert not await chat.is_outdated()
+
+    await chat.deliver(hooks.reaction(await chat.native_id("siap"), ""))
+    assert await chat.is_outdated() is bool(orders)
+
+
+async def test_two_sides_under_two_addresses_are_read_once_merged(chat):
+    await chat.says("> jadi 2 ya")
+    await chat.deliver(chat.env.hooks.message("jadi", chat="99887766@lid"))
+    target, source = await chat.env.db.fetch("SELECT customer_id FROM conversations ORDER BY id")
+    async with chat.uow() as uow:
+        await merge_customers(
+            uow,
+            target=await uow.customers.get(target[0]),
+            source=await uow.customers.get(source[0]),
+        )
+        await uow.commit()
+
+    assert await chat.is_outdated()

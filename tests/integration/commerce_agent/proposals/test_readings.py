@@ -117,6 +117,8 @@ async def test_no_tool_has_an_effect(chat):
 )
 async def test_a_price_needs_a_message_of_staff(chat, texts, cards):
     await chat.says(*texts)
+    requests = ReadingRequests(lambda _: chat.uow())
+    await requests.read_now(chat.env.tenant, await chat.env.conversation_id())
     call = proposes(orders=[{"messages": [1, 2], "items": [ITEM | {"price": 15000}]}])
     await chat.read(asks(SEARCH), call, call)
 
@@ -255,6 +257,7 @@ async def test_a_message_that_needs_no_reply_is_no_work(chat, text, verdict, wai
     ],
 )
 async def test_without_a_reading_the_proposals_stay_outdated(chat, change, ending):
+    await chat.wait_until_nine()
     await sold(chat)
     await chat.says("eh ga jadi")
     await chat.env.db.execute(change)
@@ -394,6 +397,7 @@ async def test_staff_hear_once_of_a_recorded_order_that_was_called_off(after_rec
 
 @pytest.mark.parametrize(("mode", "effect"), [("assist", "proposes no sales"), ("answer", "wait")])
 async def test_a_fault_that_stops_readings_is_a_health_problem(chat, mode, effect):
+    await chat.wait_until_nine()
     env = chat.env
     await sold(chat)
     await chat.says("> makasih")

@@ -222,3 +222,32 @@ async def test_an_assisted_chat_alerts_only_when_it_is_overdue(platform, work):
     await platform.pass_time(hours=5)
     await platform.work()
     assert sum(each.startswith("Overdue! Chats waiting") for each in owner.titles) == 1
+
+
+@pytest.mark.parametrize(
+    ("written", "has_card", "titles"),
+    [
+        ("-1 minute", False, []),
+        ("1 minute", False, ["Chats that look personal (1)"]),
+        ("1 minute", True, ["Sales to record (1)"]),
+    ],
+)
+async def test_a_paused_chats_news_share_the_evening_alert(
+    platform, work, written, has_card, titles
+):
+    owner = await a_browser(platform, work.shop, "owner")
+    local = await work.db.fetchval("SELECT platform_now() AT TIME ZONE 'Asia/Jakarta'")
+    await platform.pass_time(seconds=(local.replace(hour=19, minute=10) - local).seconds)
+    chat = await work.chat()
+    await work.db.execute(
+        f"UPDATE conversations SET personal_since = now(), last_message_at = now() + '{written}'"
+        " WHERE id = $1",
+        chat.id,
+    )
+    if has_card:
+        await work.proposed_order()
+    await platform.work()
+    await platform.pass_time(hours=1)
+    await platform.work()
+
+    assert owner.titles == titles

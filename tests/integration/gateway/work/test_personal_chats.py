@@ -97,3 +97,31 @@ async def test_looking_at_proposals_starts_a_waiting_reading(assisted, work, is_
 
     tasks = await assisted.stored("queue_messages", "kind, available_at <= platform_now()")
     assert ("conversation.reading", True) in tasks
+
+
+async def test_an_open_tab_neither_reads_nor_polls_until_read_now(assisted, owner):
+    await assisted.order()
+    await set_chat(assisted, "reading_due_at = now() + '5 hours'")
+    for path, region in (
+        ("proposals", "reading"),
+        ("proposals", "rows"),
+        ("payments/bank", "bank"),
+        (f"inbox/{assisted.chat.id}/upcoming", "upcoming"),
+    ):
+        page = await assisted.http.get(f"/console/{path}", headers=owner | {"x-region": region})
+        assert page.is_success, path
+        assert "data-poll" not in page.text
+    assert "Read now" in page.text
+    assert "conversation.reading" not in await assisted.stored("queue_messages", "kind")
+
+    await assisted.http.post("/console/proposals/read", headers=owner)
+    page = await assisted.http.get("/console/proposals", headers=owner | {"x-region": "personal"})
+    assert "data-poll" in page.text
+
+
+async def test_a_later_order_schedules_the_reading_of_a_one_sided_chat(assisted):
+    await set_chat(assisted, "inbound_seq = 1, last_message_at = now()")
+    await assisted.by_hand()
+    await assisted.run_tasks()
+
+    assert await assisted.stored("conversations", "reading_due_at IS NOT NULL") == [True]

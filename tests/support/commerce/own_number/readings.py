@@ -2,6 +2,7 @@
 
 import time
 from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
 
 import pytest_asyncio
 
@@ -25,6 +26,11 @@ class PhoneChat:
     async def wait(self, seconds):
         self.ahead += seconds
         await self.env.db.jump(self.ahead)
+
+    async def wait_until_nine(self):
+        """Go to 09:00 in Jakarta, far from the evening alert and from a new day's budget."""
+        now = datetime.now(UTC)
+        await self.wait((now.replace(hour=2, minute=0) + timedelta(days=1) - now).total_seconds())
 
     async def says(self, *texts):
         """Store messages, 20 seconds apart. One that starts with ">" is the owner's."""

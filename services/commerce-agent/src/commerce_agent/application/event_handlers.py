@@ -17,7 +17,7 @@ from commerce_agent.application.services.conversations.order_follow_up import up
 from commerce_agent.application.services.conversations.participants import release_assignments
 from commerce_agent.application.services.conversations.recorded_proposals import (
     check_new_proposals,
-    settle_yes,
+    settle_card_messages,
 )
 from commerce_agent.application.services.customers.customer_service import recount_orders
 from commerce_agent.application.services.follow_ups import planning
@@ -155,7 +155,7 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
         | OrderDelivered: resolve_called_off,
     }),
     "messages of decided cards": ForEach({
-        ProposalClosed: settle_yes,
+        ProposalClosed: settle_card_messages,
     }),
     "proposals": Batch({
         ProposalCreated: check_new_proposals,

@@ -16,7 +16,7 @@ from commerce_agent.domain.services.proposals.transcript import (
     TranscriptLine,
     UnreadReason,
 )
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProposalId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProposalId, TicketId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId
 
@@ -102,12 +102,20 @@ class ReadingFacts(Protocol):
         """
         ...
 
-    async def has_trade(self, customer_id: CustomerId) -> bool:
+    async def has_order_or_open_card(self, customer_id: CustomerId) -> bool:
         """Check whether a customer has ever ordered, or has an open card in any chat."""
         ...
 
-    async def has_proposal_webhook(self) -> bool:
-        """Check whether a program is told of each new proposal."""
+    async def has_proposal_program(self) -> bool:
+        """Check for a live API key that can read proposals, or a webhook for a proposal event."""
+        ...
+
+    async def queued_readings(self) -> Mapping[ConversationId, bool]:
+        """Return the chats whose reading is queued or running, with its ``must_reply``."""
+        ...
+
+    async def failure_tickets(self) -> Sequence[TicketId]:
+        """List the unsolved tickets that report a failed reading."""
         ...
 
     async def failed_chats(self) -> Mapping[ConversationId, int]:

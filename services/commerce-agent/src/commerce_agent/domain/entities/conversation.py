@@ -251,11 +251,10 @@ class Conversation(Aggregate):
         self.failed_readings = min(self.failed_readings + 1, max_count)
         self.backlog_since = self.backlog_since or self.last_message_at
 
-    def abandon_reading(self) -> None:
-        """Stop waiting for a model. A later reading still covers the unread messages."""
-        backlog_since = self.backlog_since or self.last_message_at
-        self.finish_reading()
-        self.backlog_since = backlog_since
+    def keep_backlog(self, *, now: datetime) -> None:
+        """Note an overdue reading before it is moved, so that the next one goes back as far."""
+        if self.reading_due_at is not None and self.reading_due_at < now:
+            self.backlog_since = _earliest(self.backlog_since, self.reading_due_at)
 
     def pause_as_personal(self, *, at: datetime) -> None:
         self.personal_since = at

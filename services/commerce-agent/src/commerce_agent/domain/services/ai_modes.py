@@ -18,7 +18,7 @@ def chat_mode(channel: Channel, customer: Customer) -> AiMode | None:
     return customer.ai_mode or channel.ai_mode
 
 
-def may_model_read(channel: Channel, customer: Customer) -> bool:
+def privacy_allows_reading(channel: Channel, customer: Customer) -> bool:
     """Check the number's and the contact's part of `may_reach_model`, which is the whole rule."""
     if channel.is_own(customer.addresses):
         return False
@@ -40,7 +40,7 @@ def ai_answers_from(
 ) -> datetime | None:
     """Return ``at`` if the AI answers a chat now, else the time at which it starts, if it does."""
     mode = chat_mode(channel, customer)
-    if mode is AiMode.ASSIST or not may_model_read(channel, customer):
+    if mode is AiMode.ASSIST or not privacy_allows_reading(channel, customer):
         return None
     if has_demo_model and not may_demo_model_answer(channel):
         return None

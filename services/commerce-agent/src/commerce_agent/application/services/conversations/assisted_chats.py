@@ -7,7 +7,11 @@ from commerce_agent.application.services.conversations.personal_pause import (
 )
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.services.ai_modes import ai_answers_from, has_mode, may_model_read
+from commerce_agent.domain.services.ai_modes import (
+    ai_answers_from,
+    has_mode,
+    privacy_allows_reading,
+)
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId
 
@@ -28,25 +32,29 @@ class ChatLooksPersonal(ChatHiddenFromModels):
 async def may_reach_model(
     uow: UnitOfWork, conversation: Conversation, *, is_asked: bool = False
 ) -> bool:
-    """Check whether a chat's words and files may go to a model or its provider now.
-
-    An assisted chat may once both sides have written, or if staff ask. An open order stands for
-    both sides, because a receipt may be all that its customer ever sends.
-    """
+    """Check whether a chat's words and files may go to a model or its provider now."""
     channel = await uow.channels.get(conversation.channel_id)
     customer = await uow.customers.get(conversation.customer_id)
-    if not may_model_read(channel, customer) or conversation.personal_since:
+    if not privacy_allows_reading(channel, customer) or conversation.personal_since:
         return False
-    if is_asked or conversation.is_reading_asked:
-        return True
+    return is_asked or not await awaits_other_side(uow, conversation)
+
+
+async def awaits_other_side(uow: UnitOfWork, conversation: Conversation) -> bool:
+    """Check whether only one side of an assisted chat has written, and staff have not asked.
+
+    An open order stands for both sides, because a receipt may be all that its customer ever sends.
+    """
+    if conversation.is_reading_asked:
+        return False
 
     now = await uow.now()
     is_left_to_staff = conversation.is_assisted or conversation.waits_for_mode
     if not is_left_to_staff and await _answers_from(uow, conversation, now) == now:
-        return True
+        return False
     if await uow.reading_facts.have_both_written(conversation.id):
-        return True
-    return await uow.private_contacts.has_open_order(customer.id)
+        return False
+    return not await uow.private_contacts.has_open_order(conversation.customer_id)
 
 
 async def require_model_may_read(

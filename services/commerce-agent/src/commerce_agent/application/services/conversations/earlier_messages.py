@@ -17,14 +17,16 @@ from commerce_agent.application.ports.conversations.message_store import (
     NewMessage,
 )
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
+from commerce_agent.application.services.conversations.assisted_chats import awaits_other_side
 from commerce_agent.application.services.conversations.masking import mask_event
+from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.tasks import earlier_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.ai_modes import chat_mode, may_model_read
+from commerce_agent.domain.services.ai_modes import chat_mode, privacy_allows_reading
 from commerce_agent.domain.services.inbound.alias_rules import HIDDEN_SUFFIX, addresses_of
 from commerce_agent.domain.services.turn_rules import MAX_STORE_WAIT
 from commerce_agent.domain.value_objects.ids import MessageId
@@ -49,7 +51,7 @@ async def request_earlier_messages(
         return
     # a message can overtake the event that reports the link
     has_history = channel.first_linked_at or channel.awaits_first_link
-    if has_history and may_model_read(channel, customer):
+    if has_history and privacy_allows_reading(channel, customer):
         conversation.request_earlier(at=await uow.now())
         await uow.tx.enqueue(earlier_task(conversation.id))
 
@@ -112,7 +114,10 @@ class EarlierMessageLoader:
                 conversation.customer_id
             ):
                 return False
+            was_one_sided = await awaits_other_side(uow, conversation)
             has_grown = await _store(uow, conversation, history)
+            if has_grown and was_one_sided:
+                await schedule_reading(uow, conversation, at=now)
             if history.messages and not has_grown:
                 conversation.mark_earlier_loaded()
             await uow.commit()

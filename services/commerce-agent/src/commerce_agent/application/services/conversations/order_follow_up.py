@@ -12,6 +12,7 @@ from commerce_agent.application.services.conversations.hand_over import language
 from commerce_agent.application.services.conversations.personal_pause import (
     review_pause,
 )
+from commerce_agent.application.services.conversations.readings import schedule_after_order
 from commerce_agent.application.services.conversations.recorded_proposals import close_recorded
 from commerce_agent.application.services.notifications.confirmations import (
     announce_placed,
@@ -72,6 +73,7 @@ class OrderFollowUp:
                 await uow.conversations.follow_orders(conversation.customer_id)
                 await close_recorded(uow, conversation)
                 await review_pause(uow, conversation)
+                await schedule_after_order(uow, conversation)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         await self.announcements.conversation_changed(claim.tenant_id, conversation_id)

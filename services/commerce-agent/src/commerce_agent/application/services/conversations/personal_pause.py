@@ -30,4 +30,4 @@ async def _may_pause(uow: UnitOfWork, conversation: Conversation) -> bool:
     is_given_to_ai = customer.ai_mode in (AiMode.ANSWER, AiMode.AFTER_HOURS)
     if customer.stays_readable or is_given_to_ai or chat_mode(channel, customer) is None:
         return False
-    return not await uow.reading_facts.has_trade(customer.id)
+    return not await uow.reading_facts.has_order_or_open_card(customer.id)

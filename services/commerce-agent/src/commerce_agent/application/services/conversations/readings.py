@@ -3,6 +3,7 @@
 from datetime import datetime, timedelta
 from typing import Final
 
+from commerce_agent.application.services.conversations.assisted_chats import awaits_other_side
 from commerce_agent.application.tasks import reading_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
@@ -16,6 +17,8 @@ from commerce_agent.domain.services.reading_times import (
 from commerce_agent.domain.value_objects.conversation_state import Owner
 
 QUIET_TIME: Final = timedelta(minutes=3)
+MAX_BATCH_PERIOD: Final = timedelta(days=1)
+"""The longest time from a message until its reading is due."""
 _MAX_CLOSING_LINES: Final = 10
 
 
@@ -27,15 +30,40 @@ async def schedule_reading(
     customer = await uow.customers.get(conversation.customer_id)
     if chat_mode(channel, customer) is None or customer.blocked or conversation.personal_since:
         return
-    is_shared = by_staff or conversation.owner is not Owner.AI or conversation.reading_due_at
-    if not (is_shared or await uow.proposals.of_conversation(conversation.id)):
+    if not await _needs_reading(uow, conversation, by_staff=by_staff):
         return
 
+    conversation.keep_backlog(now=at)
     quiet_at = at + QUIET_TIME
     needed_at = await _needed_at(uow, conversation, at)
     due_at = max(quiet_at, needed_at or quiet_at)
     conversation.await_reading(at=due_at)
     await uow.tx.enqueue(reading_task(conversation.id, due_at, drafts_reply=needed_at is None))
+
+
+async def schedule_after_order(uow: UnitOfWork, conversation: Conversation) -> None:
+    """Have a one-sided chat's recent messages read, now that an order may stand for both sides."""
+    last_at = conversation.last_message_at
+    if not conversation.is_assisted or conversation.reading_due_at or last_at is None:
+        return
+    now = await uow.now()
+    if now - last_at > MAX_BATCH_PERIOD:
+        return
+    was_read = await uow.proposals.of_conversation(conversation.id, closed_since=last_at)
+    if not (was_read or await uow.reading_facts.have_both_written(conversation.id)):
+        await schedule_reading(uow, conversation, at=now)
+
+
+async def has_reading_or_card(uow: UnitOfWork, conversation: Conversation) -> bool:
+    """Check for a pending reading or an open proposal, which a change of the chat outdates."""
+    return bool(conversation.reading_due_at or await uow.proposals.of_conversation(conversation.id))
+
+
+async def _needs_reading(uow: UnitOfWork, conversation: Conversation, *, by_staff: bool) -> bool:
+    if await has_reading_or_card(uow, conversation):
+        return True
+    is_shared = by_staff or conversation.owner is not Owner.AI
+    return is_shared and not await awaits_other_side(uow, conversation)
 
 
 async def _needed_at(uow: UnitOfWork, conversation: Conversation, at: datetime) -> datetime | None:
@@ -47,7 +75,7 @@ async def _needed_at(uow: UnitOfWork, conversation: Conversation, at: datetime) 
         return None
     if await uow.orders.find_draft(conversation.customer_id):
         return None
-    if await uow.reading_facts.has_proposal_webhook():
+    if await uow.reading_facts.has_proposal_program():
         return None
 
     tenant = await uow.tenants.get(conversation.tenant_id)

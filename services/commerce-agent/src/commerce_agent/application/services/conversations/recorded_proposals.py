@@ -79,7 +79,7 @@ async def check_new_proposals(uow: UnitOfWork, events: Sequence[ProposalCreated]
         await close_recorded(uow, await uow.conversations.get(conversation_id))
 
 
-async def settle_yes(uow: UnitOfWork, event: ProposalClosed) -> None:
+async def settle_card_messages(uow: UnitOfWork, event: ProposalClosed) -> None:
     """End the wait of the messages that staff's decision on a card has dealt with.
 
     These are a yes to a recap, which the AI would otherwise answer later, and in an assisted chat

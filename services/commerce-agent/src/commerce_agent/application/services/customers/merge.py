@@ -53,6 +53,9 @@ async def _merge_conversations(uow: UnitOfWork, target: Conversation, source: Co
             at=min(source.reading_due_at, target.reading_due_at or source.reading_due_at)
         )
         await uow.tx.enqueue(reading_task(target.id, target.reading_due_at))
+    elif target.is_assisted and await uow.reading_facts.have_both_written(target.id):
+        target.await_reading(at=await uow.now())  # a one-sided part had no reading scheduled
+        await uow.tx.enqueue(reading_task(target.id, drafts_reply=False))
     merged = ConversationsMerged(
         tenant_id=uow.tx.tenant_id,
         conversation_id=target.id,

@@ -1,6 +1,6 @@
 """Files a message of a phone's broadcast list in a private chat, as context. Callers commit.
 
-It needs no reply, answers nobody, and causes no event or reading. Its file is downloaded only once
+It needs no reply, answers nobody, and causes no event. Its file is downloaded only once
 somebody writes in the chat, because most such messages are never answered.
 """
 
@@ -14,7 +14,11 @@ from commerce_agent.application.ports.conversations.message_store import (
     NewMessage,
 )
 from commerce_agent.application.ports.inbound import OUT_OF_ORDER_RETENTION, OutOfOrderEvent
-from commerce_agent.application.services.conversations.assisted_chats import apply_mode
+from commerce_agent.application.services.conversations.assisted_chats import (
+    apply_mode,
+    awaits_other_side,
+)
+from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
@@ -73,7 +77,10 @@ async def file_with_recipient(
     body = _to_json(event, sent_at)
     for conversation in await uow.conversations.of_customers([owner.id for owner in owners]):
         if conversation.channel_id == channel.id:
+            was_one_sided = await awaits_other_side(uow, conversation)
             is_new = await _store(uow, channel, conversation, body)
+            if is_new and was_one_sided:  # its answer may have overtaken it
+                await schedule_reading(uow, conversation, at=await uow.now())
             return stored_result(conversation.id) if is_new else ignored("duplicate")
 
     for address in addresses:

@@ -13,7 +13,10 @@ from commerce_agent.application.ports.inbound import (
     OutOfOrderKind,
     ReceivedEvent,
 )
-from commerce_agent.application.services.conversations.readings import schedule_reading
+from commerce_agent.application.services.conversations.readings import (
+    has_reading_or_card,
+    schedule_reading,
+)
 from commerce_agent.application.services.conversations.waiting import settle_waiting
 from commerce_agent.application.services.inbound.customer_edits import CustomerEdit
 from commerce_agent.application.services.inbound.out_of_order_events import (
@@ -80,13 +83,17 @@ class MessageChanges:
         if message.is_broadcast:
             await uow.messages.edit(message.id, event.text or message.body, at=edit.at)
             return stored_result(conversation.id)
+        # WhatsApp also reports a new link preview as an edit.
+        is_same = event.text == message.body and not await uow.messages.list_edits(message)
         if event.from_me:
             await uow.messages.edit(message.id, event.text, at=edit.at)
         else:
             result = await edit.apply(uow, conversation, message)
             if result.state is not InboxState.STORED:
                 return result
-        return await _record_change(uow, conversation, "edited", event.native_id, now)
+        return await _record_change(
+            uow, conversation, "edited", event.native_id, now, may_matter=not is_same
+        )
 
     async def revoke(
         self, uow: UnitOfWork, channel: Channel, event: RevokedEvent, addresses: tuple[str, ...]
@@ -136,7 +143,11 @@ class MessageChanges:
             return ignored("duplicate")
         if event.from_me and event.emoji:
             await answer_by_reaction(uow, conversation, event.target_id, now=now)
-        return await _record_change(uow, conversation, "reaction", event.target_id, now)
+        # A removed reaction can only take away what a reading has built on it.
+        may_matter = bool(event.emoji) or await has_reading_or_card(uow, conversation)
+        return await _record_change(
+            uow, conversation, "reaction", event.target_id, now, may_matter=may_matter
+        )
 
     async def acknowledge(self, uow: UnitOfWork, channel: Channel, event: AckEvent) -> IngestResult:
         """Record a delivery or read receipt of an outgoing message. The highest level wins."""
@@ -234,9 +245,16 @@ async def _store_out_of_order(
 
 
 async def _record_change(
-    uow: UnitOfWork, conversation: Conversation, change: str, native_id: str, at: datetime
+    uow: UnitOfWork,
+    conversation: Conversation,
+    change: str,
+    native_id: str,
+    at: datetime,
+    *,
+    may_matter: bool = True,
 ) -> IngestResult:
-    await schedule_reading(uow, conversation, at=at)
+    if may_matter:
+        await schedule_reading(uow, conversation, at=at)
     uow.tx.record(
         MessageChanged(
             tenant_id=conversation.tenant_id,

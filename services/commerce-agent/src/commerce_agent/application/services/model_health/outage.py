@@ -15,7 +15,7 @@ from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.entities.model_health import FAULTS_BY_CODE, MODEL_TICKET
-from commerce_agent.domain.entities.ticket import PLATFORM, Ticket, TicketDraft
+from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.health.problems import ModelFault, ModelRole
@@ -76,17 +76,16 @@ async def record_outage(uow: UnitOfWork, fault: ModelFault, error: AgentMisconfi
     if fault is ModelFault.BUDGET_SPENT:  # the owner set it, and it has no provider's message
         return
 
-    ticket = await open_model_ticket(uow, "model_outage", error, occasion=str(health.failing_since))
-    if is_new and ticket.status is TicketStatus.RESOLVED:
-        tenant = await uow.tenants.get(uow.tx.tenant_id)
-        ticket.move(TicketStatus.OPEN, actor=PLATFORM, sla=tenant.sla, at=now)
+    occasion = str(health.failing_since)
+    await open_model_ticket(uow, "model_outage", error, occasion=occasion, reopens=is_new)
 
 
 async def open_model_ticket(
-    uow: UnitOfWork, text: str, error: AgentMisconfigured, *, occasion: str
-) -> Ticket:
+    uow: UnitOfWork, text: str, error: AgentMisconfigured, *, occasion: str, reopens: bool = False
+) -> None:
     """Open one ticket per model, cause and occasion. A linked customer would be told of it."""
-    name = (await uow.tenants.get(uow.tx.tenant_id)).llm_config_name
+    tenant = await uow.tenants.get(uow.tx.tenant_id)
+    name = tenant.llm_config_name
     health = await uow.model_health.get(ModelRole.CHAT)
     model = health.description.model or name  # the console makes up a configuration's name
     draft = TicketDraft.of_system(
@@ -94,7 +93,9 @@ async def open_model_ticket(
         priority=TicketPriority.URGENT,
         source_key=f"{MODEL_TICKET}{name} {error.cause} {occasion}",
     )
-    return await open_ticket(uow, draft, opened_by=PLATFORM)
+    ticket = await open_ticket(uow, draft, opened_by=PLATFORM)
+    if reopens and ticket.status is TicketStatus.RESOLVED:
+        ticket.move(TicketStatus.OPEN, actor=PLATFORM, sla=tenant.sla, at=await uow.now())
 
 
 async def return_after_outage(uow: UnitOfWork, conversation: Conversation) -> None:

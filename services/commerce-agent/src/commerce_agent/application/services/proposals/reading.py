@@ -17,8 +17,10 @@ from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.conversations.assisted_chats import may_reach_model
 from commerce_agent.application.services.conversations.failed_readings import (
     record_failure,
+    resolve_failure_tickets,
     retry_failed_readings,
 )
+from commerce_agent.application.services.conversations.readings import MAX_BATCH_PERIOD
 from commerce_agent.application.services.model_health.outage import (
     open_model_ticket,
     record_outage,
@@ -59,16 +61,17 @@ from shared.kernel.ids import ConversationId, new_id
 from shared.messaging.port import Claim, Postpone
 
 _WINDOW: Final = timedelta(days=8)
-"""The period before a chat's last message that is read, and the longest delay of a reading."""
+"""The period before a chat's last message that is read."""
 _MAX_LINES: Final = 80
 _MAX_BACKLOG_LINES: Final = 400
 """The limit for lines that may be unread. Staff are told to check a chat that has more."""
-_LONGEST_WAIT: Final = timedelta(days=1)
 _MAX_ORDERS: Final = 20
 _MAX_LISTED_VARIANTS: Final = 200
 _MAX_CATALOGUE_LENGTH: Final = 5000
 """More than a turn lists: a search would repeat the whole prompt, and nicknames find nothing."""
 _RETRY_DELAY: Final = timedelta(minutes=5)
+_LATE_RETRY_DELAY: Final = timedelta(hours=1)
+"""For a pause that has outlasted `_WINDOW`, and may never end."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,17 +137,25 @@ class ReadingService:
             async with self.uow(claim.tenant_id) as uow:
                 await retry_failed_readings(uow)
                 await uow.commit()
+            async with self.uow(claim.tenant_id) as uow:  # holds no task while it locks a ticket
+                await resolve_failure_tickets(uow)
+                await uow.commit()
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Plan a failed reading's retry, and tell the owner once a day. The caller commits."""
         conversation = await uow.conversations.find(ConversationId(UUID(claim.key)))
         if conversation is None or conversation.reading_due_at is None:
             return
-        await record_failure(uow, conversation, model_works=bool(claim.payload.get("model_works")))
-        error = AgentMisconfigured(ReadingFailed.message, cause=code)
-        await open_model_ticket(
-            uow, "reading_failed", error, occasion=str((await uow.now()).date())
+        await record_failure(
+            uow,
+            conversation,
+            model_works=bool(claim.payload.get("model_works")),
+            must_reply=bool(claim.payload.get("must_reply")),
         )
+        error = AgentMisconfigured(ReadingFailed.message, cause=code)
+        today = str((await uow.now()).date())
+        is_new = conversation.failed_readings == 1
+        await open_model_ticket(uow, ReadingFailed.code, error, occasion=today, reopens=is_new)
 
     async def _load(
         self, uow: UnitOfWork, conversation: Conversation, claim: Claim
@@ -157,7 +168,7 @@ class ReadingService:
         transcript = await uow.transcripts.read(
             conversation.id, since=since, limit=_MAX_BACKLOG_LINES
         )
-        unread_since = (conversation.backlog_since or last_at) - _LONGEST_WAIT
+        unread_since = (conversation.backlog_since or last_at) - MAX_BATCH_PERIOD
         unread = sum(line.at >= unread_since for line in transcript)
         transcript = transcript[-max(unread, _MAX_LINES) :]
         proposals = await uow.proposals.of_conversation(conversation.id, closed_since=since)
@@ -270,28 +281,27 @@ async def _should_read(uow: UnitOfWork, conversation: Conversation) -> bool:
     channel = await uow.channels.get(conversation.channel_id)
     customer = await uow.customers.get(conversation.customer_id)
     now = await uow.now()
-    delay = now - conversation.reading_due_at
-    is_too_old = delay > _WINDOW and not conversation.failed_readings
-    if tenant.proposals_off or customer.ai_mode is AiMode.PRIVATE or is_too_old:
-        proposals = await uow.proposals.of_conversation(conversation.id)
-        for proposal in proposals:
-            if proposal.content.kind is ProposalKind.REPLY:
-                proposal.close(ProposalStatus.WITHDRAWN, at=now)
-        if any(proposal.is_open for proposal in proposals):
-            return False
-        if is_too_old:
-            conversation.abandon_reading()
-        else:
-            conversation.finish_reading()
+    if tenant.proposals_off or customer.ai_mode is AiMode.PRIVATE:
+        await _skip_reading(uow, conversation)
         return False
     if tenant.ai_paused_at or not tenant.is_active or channel.awaits_private_contacts:
-        raise Postpone(_RETRY_DELAY)
-    if conversation.awaits_earlier(await uow.now()):
+        is_late = now - conversation.reading_due_at > _WINDOW
+        raise Postpone(_LATE_RETRY_DELAY if is_late else _RETRY_DELAY)
+    if conversation.awaits_earlier(now):
         raise Postpone(timedelta(seconds=1))
     if not await may_reach_model(uow, conversation):
-        conversation.finish_reading()
+        await _skip_reading(uow, conversation)
         return False
     return True
+
+
+async def _skip_reading(uow: UnitOfWork, conversation: Conversation) -> None:
+    proposals = await uow.proposals.of_conversation(conversation.id)
+    for proposal in proposals:
+        if proposal.content.kind is ProposalKind.REPLY:
+            proposal.close(ProposalStatus.WITHDRAWN, at=await uow.now())
+    if not any(proposal.is_open for proposal in proposals):
+        conversation.finish_reading()
 
 
 async def _report_incomplete(uow: UnitOfWork, chat: ChatToRead, public_url: str) -> None:

@@ -4,12 +4,13 @@ import asyncio
 from dataclasses import dataclass
 from typing import Final
 
+from commerce_agent.application.services.conversations.assisted_chats import awaits_other_side
 from commerce_agent.application.services.conversations.readings import QUIET_TIME
 from commerce_agent.application.tasks import reading_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.proposals.content import ProposedReply
-from commerce_agent.domain.services.ai_modes import chat_mode, may_model_read
+from commerce_agent.domain.services.ai_modes import chat_mode, privacy_allows_reading
 from commerce_agent.domain.value_objects.ids import ProposalId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
@@ -29,12 +30,17 @@ class ReadingRequests:
     async def read_now(
         self, tenant_id: TenantId, conversation_id: ConversationId | None = None
     ) -> None:
-        """Have one chat or all chats read, if they have new messages."""
+        """Have one chat or all read, if they have new messages. A named one may be one-sided."""
         async with self.uow(tenant_id) as uow:
-            for due_id in await uow.proposals.chats_to_read():
-                if conversation_id in (None, due_id):
-                    await uow.tx.enqueue(reading_task(due_id))
-            await uow.commit()
+            chat_ids = [conversation_id] if conversation_id else await uow.proposals.chats_to_read()
+            queued = await uow.reading_facts.queued_readings()
+        for chat_id in chat_ids:
+            if queued.get(chat_id):  # staff wait for its reply
+                continue
+            async with self.uow(tenant_id) as uow:
+                if conversation := await uow.conversations.find(chat_id):
+                    await _start_reading(uow, conversation, is_named=conversation_id is not None)
+                    await uow.commit()
 
     async def read_when_quiet(
         self,
@@ -92,13 +98,26 @@ class ReadingRequests:
         return text
 
 
+async def _start_reading(uow: UnitOfWork, conversation: Conversation, *, is_named: bool) -> None:
+    now = await uow.now()
+    due_at = conversation.reading_due_at
+    if is_named and await awaits_other_side(uow, conversation):
+        conversation.ask_for_reading(at=now)
+    elif due_at is None:
+        return
+    elif not now - QUIET_TIME < due_at <= now:  # a new time would discard a running reading
+        conversation.keep_backlog(now=now)
+        conversation.await_reading(at=now)
+    await uow.tx.enqueue(reading_task(conversation.id))
+
+
 async def _gets_proposals(uow: UnitOfWork, conversation: Conversation) -> bool:
     tenant = await uow.tenants.get(conversation.tenant_id)
     channel = await uow.channels.get(conversation.channel_id)
     customer = await uow.customers.get(conversation.customer_id)
     if tenant.proposals_off or tenant.ai_paused_at:
         return False
-    return chat_mode(channel, customer) is not None and may_model_read(channel, customer)
+    return chat_mode(channel, customer) is not None and privacy_allows_reading(channel, customer)
 
 
 async def _current_reply(uow: UnitOfWork, conversation: Conversation) -> str:

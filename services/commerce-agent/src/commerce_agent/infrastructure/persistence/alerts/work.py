@@ -81,9 +81,10 @@ async def _alert_in_evening(
     today = evening.date().isoformat()
     if stages.get(_DAILY) != today and after_quiet_hours(tenant, now) == now:
         stages[_DAILY] = today
-        for kind in {item.kind for item in items}:
-            own = [item for item in items if item.kind is kind]
-            await _enqueue(tx, members, kind, own, is_overdue=False)
+        # One alert is enough, because each of these kinds opens To record.
+        kind = min((item.kind for item in items), key=KINDS.index)
+        own = [item for item in items if item.kind is kind]
+        await _enqueue(tx, members, kind, own, is_overdue=False)
     return evening + timedelta(days=1)
 
 

@@ -149,6 +149,7 @@ _FOLLOW_ORDERS = text(
     SELECT c.id, c.state, false FROM conversations c
     WHERE c.tenant_id = :tenant AND c.customer_id = :customer
       AND (c.personal_since IS NOT NULL
+           OR (c.is_assisted AND (c.staff_wrote_at IS NULL) <> (c.inbound_seq = 0))  -- one-sided
            OR EXISTS (SELECT FROM proposals WHERE conversation_id = c.id AND {IS_WORK}))
     """  # noqa: S608 - constants
 )

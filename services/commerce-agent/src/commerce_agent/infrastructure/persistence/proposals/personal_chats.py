@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Final
 
 from sqlalchemy import select
 
@@ -13,6 +14,10 @@ from commerce_agent.infrastructure.persistence.tables import conversations, cust
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
+
+HAS_NEW_MESSAGES: Final = (conversations.c.last_message_at > conversations.c.personal_since).is_(
+    True
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,7 +58,7 @@ class SqlPersonalChatQueries(SqlQueries):
                 customers.c.phone,
                 chat.personal_since.label("paused_at"),
                 last_message.scalar_subquery().label("last_message"),
-                (chat.last_message_at > chat.personal_since).is_(True).label("has_new_messages"),
+                HAS_NEW_MESSAGES.label("has_new_messages"),
             )
             .join_from(conversations, customers)
             .where(chat.tenant_id == tenant_id, chat.personal_since.is_not(None))

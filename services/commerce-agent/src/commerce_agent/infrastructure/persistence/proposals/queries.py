@@ -71,6 +71,8 @@ class ReadingState:
     """The number of chats still to be read, and the stored facts that stop readings."""
 
     unread_chats: int
+    is_reading: bool
+    """True within a few minutes of the time at which a chat's reading is due."""
     has_mode: bool
     is_off: bool
     is_paused: bool
@@ -180,10 +182,13 @@ class SqlProposalQueries(SqlQueries):
             conversations.c.reading_due_at.is_not(None),
             self._visibility.allows(conversations),
         )
+        now = func.platform_now()
+        is_near = conversations.c.reading_due_at.between(now - _OVERDUE_AFTER, now + _OVERDUE_AFTER)
         has_number = exists().where(channels.c.tenant_id == tenant_id, channels.c.active)
         is_failing = exists().where(model_health.c.tenant_id == tenant_id, model_health.c.is_outage)
         query = select(
             unread.scalar_subquery().label("unread_chats"),
+            (unread.where(is_near).scalar_subquery() > 0).label("is_reading"),
             has_number.where(channels.c.ai_mode.is_not(None)).label("has_mode"),
             tenants.c.proposals_off.label("is_off"),
             tenants.c.ai_paused_at.is_not(None).label("is_paused"),

@@ -1,13 +1,17 @@
 """SQL for the facts that decide whether and when a chat is read."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from typing import Final
+from uuid import UUID
 
 from sqlalchemy import func, select, text
 
 from commerce_agent.application.ports.conversations.message_store import AUTOMATIC, THROUGH_API
 from commerce_agent.application.ports.conversations.send_store import SendKind
-from commerce_agent.domain.events.proposal_events import ProposalCreated
-from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.application.ports.readings import ReadingFailed
+from commerce_agent.application.tasks import READING_TASK
+from commerce_agent.domain.value_objects.ids import CustomerId, TicketId
+from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK, proposals
@@ -16,9 +20,23 @@ from commerce_agent.infrastructure.persistence.tables import (
     messages,
     webhook_endpoints,
 )
+from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from shared.channels.events import BROADCAST_LIST
 from shared.kernel.ids import ConversationId
-from shared.persistence.tables import sends
+from shared.messaging.port import Queue
+from shared.persistence.tables import queue_messages, sends
+
+# A write scope includes its read scope.
+_HAS_PROPOSAL_KEY: Final = text(
+    """
+    SELECT EXISTS (
+        SELECT FROM api_keys
+        WHERE tenant_id = :tenant AND revoked_at IS NULL
+          AND (expires_at IS NULL OR expires_at > platform_now())
+          AND scopes && ARRAY['*', 'conversations:read', 'conversations:write']
+          AND scopes && ARRAY['*', 'orders:read', 'orders:write'])
+    """
+)
 
 
 class SqlReadingFacts(TenantStore):
@@ -43,17 +61,40 @@ class SqlReadingFacts(TenantStore):
         query = select(func.bool_or(by_contact) & has_shop_written).select_from(messages)
         return bool(await self._connection.scalar(query.filter_by(**chat)))
 
-    async def has_trade(self, customer_id: CustomerId) -> bool:
+    async def has_order_or_open_card(self, customer_id: CustomerId) -> bool:
         theirs = {"tenant_id": self._tenant_id, "customer_id": customer_id}
         placed = select(func.count(orders.c.number)).filter_by(**theirs)
         chats = select(conversations.c.id).filter_by(**theirs)
         cards = select(func.count()).where(proposals.c.conversation_id.in_(chats), text(IS_WORK))
         return bool(await self._connection.scalar(placed) or await self._connection.scalar(cards))
 
-    async def has_proposal_webhook(self) -> bool:
+    async def has_proposal_program(self) -> bool:
+        if await self._connection.scalar(_HAS_PROPOSAL_KEY, {"tenant": self._tenant_id}):
+            return True
         query = select(webhook_endpoints.c.events).filter_by(tenant_id=self._tenant_id, active=True)
-        patterns = {"*", "proposal.*", ProposalCreated.name}
-        return any(map(patterns.intersection, await self._connection.scalars(query)))
+        return any(
+            pattern == "*" or pattern.startswith("proposal.")
+            for patterns in await self._connection.scalars(query)
+            for pattern in patterns
+        )
+
+    async def queued_readings(self) -> Mapping[ConversationId, bool]:
+        query = select(*queue_messages.c["key", "payload"]).filter_by(
+            tenant_id=self._tenant_id, queue=Queue.CRM_TASKS, kind=READING_TASK
+        )
+        return {
+            ConversationId(UUID(key)): bool(payload.get("must_reply"))
+            for key, payload in await self._connection.execute(query)
+        }
+
+    async def failure_tickets(self) -> Sequence[TicketId]:
+        query = (
+            select(tickets.c.id)
+            .where(tickets.c.tenant_id == self._tenant_id, tickets.c.status.in_(UNSOLVED))
+            .where(tickets.c.system_text["code"].astext == ReadingFailed.code)
+            .order_by(tickets.c.id)
+        )
+        return (await self._connection.scalars(query)).all()
 
     async def failed_chats(self) -> Mapping[ConversationId, int]:
         query = (

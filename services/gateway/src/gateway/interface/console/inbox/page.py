@@ -172,6 +172,8 @@ class InboxPage:
 
     async def _chat(self, conversation_id: ConversationId, hidden: Set[str]) -> TemplateContext:
         values = await self._header(conversation_id)
+        if self.view.region is None and self.view.caller.may(Scope.ORDERS_READ):
+            await self.view.readings.read_when_quiet(self.tenant_id, conversation_id)
         quick_replies = await self._helpdesk.quick_replies(self.tenant_id, limit=200)
         draft = await self._conversations.draft(self.tenant_id, conversation_id, self.member_id)
         account = await self.view.payment_accounts.default(self.tenant_id)
@@ -219,7 +221,6 @@ class InboxPage:
                 self.tenant_id, customer_id=conversation.customer_id, status=OrderStatus.DRAFT
             )
             values["baskets"] = baskets.data
-            await self.view.readings.read_when_quiet(self.tenant_id, conversation.id)
             values["proposals"] = await load_cards(self.view, conversation.id)
         return values
 

@@ -72,9 +72,10 @@ async def bank_page(
     show: Literal["unexplained", "missing", "private", "all"] = "unexplained",
     cursor: str | None = None,
 ) -> Response:
-    # A line may be the money of a sale whose chat is still unread.
-    await view.readings.read_when_quiet(view.tenant_id, drafts_reply=False)
     """Show one account; by default the one with the latest line. ``line`` shows only that line."""
+    if view.region is None:
+        # A line may be the money of a sale whose chat is still unread.
+        await view.readings.read_when_quiet(view.tenant_id, drafts_reply=False)
     tenant_id = view.tenant_id
     banks = [each for each in await accounts.in_use(tenant_id) if each.kind is AccountKind.BANK]
     named = await service.get(tenant_id, line) if line else None

@@ -97,7 +97,8 @@ async def proposals_page(
     setup: Service[SetupServices],
     cursor: Cursor = None,
 ) -> Response:
-    await view.readings.read_when_quiet(view.tenant_id, drafts_reply=False)
+    if view.region is None:  # a tab that is left open starts no readings
+        await view.readings.read_when_quiet(view.tenant_id, drafts_reply=False)
     personal = await view.personal_chat_queries.list(view.tenant_id, limit=MAX_PERSONAL_CHATS)
     page = await queries.chats_with_work(view.tenant_id, limit=_CHATS_PER_PAGE, cursor=cursor)
     chats = []

@@ -10,6 +10,7 @@ from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.conversations.trial import TEST_CHANNELS
 from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.proposals.personal_chats import HAS_NEW_MESSAGES
 from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK, proposals
 from commerce_agent.infrastructure.persistence.tables import conversations
 from commerce_agent.infrastructure.persistence.work.chats import (
@@ -180,7 +181,12 @@ PROPOSALS: Final = WorkKind(
 
 PERSONAL_CHATS: Final = WorkKind(
     name="personal_chats",
-    items=_chats("personal_since IS NOT NULL", conversations.c.personal_since, Alerts.NONE),
+    items=_chats(
+        "personal_since IS NOT NULL",
+        func.greatest(conversations.c.personal_since, conversations.c.last_message_at),
+        # A new message may be a relative's order.
+        case((HAS_NEW_MESSAGES, Alerts.DAILY.sql), else_=Alerts.NONE.sql),
+    ),
     english=Wording("Chats that look personal", "The AI does not read them until you decide."),
     indonesian=Wording(
         "Chat yang tampaknya pribadi", "AI tidak membacanya sampai Anda memutuskan."

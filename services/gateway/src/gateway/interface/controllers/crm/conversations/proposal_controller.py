@@ -217,7 +217,8 @@ async def list_proposals(
 ) -> PageOf[ProposalResponse]:
     """List proposals, oldest first. Also needs the scope `orders:read`.
 
-    Listing the open ones starts the readings that wait for the evening, so ask again shortly.
+    In a shop without such a key of its own or a proposal webhook, readings wait for the evening.
+    Listing the open proposals starts them, so ask again shortly.
     """
     caller.require(Scope.ORDERS_READ)
     if status is ProposalStatus.OPEN:
