@@ -49,14 +49,11 @@ _PIN_WORD: Final = (
     rf"(?:{_LOCKED_BY_PIN}|anda|kamu|saya|aku|ibu|mama|bapak|papa|ayah|punya|nya|ku|mu|yang|baru"
     r"|lama|sementara|adalah|itu|ini|ya|is|number|code)"
 )
-_AFTER_CODE_NAME: Final = _pattern(
-    rf"(?:{_CODE_NAME}|\bpin {_LOCKED_BY_PIN})(?:{_FEW_WORDS}|{_CLAUSE}){_LINK}"
-)
-_DIRECTLY_AFTER_CODE_NAME: Final = _pattern(
-    rf"(?:{_CODE_NAME}|\bpin {_LOCKED_BY_PIN})(?: {_PIN_WORD})*\.?{_LINK}"
-)
+_CODE_OR_PIN: Final = rf"(?:{_CODE_NAME}|\bpin {_LOCKED_BY_PIN})"
+_AFTER_CODE_NAME: Final = _pattern(rf"{_CODE_OR_PIN}(?:{_FEW_WORDS}|{_CLAUSE}){_LINK}")
+_DIRECTLY_AFTER_CODE_NAME: Final = _pattern(rf"{_CODE_OR_PIN}(?: {_PIN_WORD})*\.?{_LINK}")
 _AFTER_PIN: Final = _pattern(rf"\bpin(?:-?(?:nya|mu|ku))?(?: {_PIN_WORD})*{_LINK}")
-_AFTER_ANY_CODE: Final = _pattern(rf"\b(?:kode|code|pin)(?:nya|mu)?\b{_FEW_WORDS}{_LINK}")
+_AFTER_ANY_CODE: Final = _pattern(rf"\b(?:kode|code|pin|otp)(?:nya|mu)?\b{_FEW_WORDS}{_LINK}")
 _BEFORE_CODE_NAME: Final = _pattern(
     rf"\s*(?:adalah|merupakan|sebagai|itu|ini|is|as)(?: [\w-]+){{0,3}} (?:{_CODE_NAME})"
     r"|\s*(?:adalah pin anda|is your pin|untuk (?:login|(?:mem)?verifikasi (?:akun|nomor)"
@@ -65,8 +62,8 @@ _BEFORE_CODE_NAME: Final = _pattern(
 _BEFORE_ANY_CODE: Final = _pattern(r"\s*(?:adalah kode|is your(?: \w+){0,2} code)\b")
 _WARNING: Final = _pattern(
     r"\b(?:jangan|jgn)(?: pernah)? (?:di|mem)?(?:beri|bagi|sebar|kasih|bilang)\w*"
-    r"(?: [\w/]+){0,3} (?:kode|siapa|orang lain|pihak)|\b(?:bersifat |ini )rahasia|\brahasiakan"
-    r"|\bjangan di(?:bagikan|sebar)|\buntuk verifikasi(?: akun|[.!]|$)"
+    r"(?: [\w/]+){0,3} (?:kode ini|siapa ?pun|pihak|kepada|kpd|tah?u)|\b(?:bersifat|ini) rahasia"
+    r"|\brahasiakan|\bjangan (?:di)?(?:bagikan|sebar|beritahu)|\buntuk verifikasi(?: akun|[.!]|$)"
     r"|\b(?:do not|don.?t|never) (?:share|give|disclose)"
     r"|\b(?:berlaku(?: selama)?|valid for|expires in) \d+ (?:menit|minutes)"
 )
@@ -74,7 +71,8 @@ _TRADE_WORD: Final = (
     r"(?:rp|idr|harga|price|total|ongkir|sebesar|senilai|nominal|transfer|tf|bayar|order|orderan"
     r"|pesanan|pesan|invoice|nota|booking|ref|resi|awb|tracking|(?:no)?rek|rekening|va|artikel"
     r"|article|art|sku|barang|produk|product|item|model|tipe|seri|voucher|promo|kupon|coupon|diskon"
-    r"|discount|unik|(?:kode)?pos|postal|zip|hubungi|call|ending(?: in)?|berakhiran|tahun)"
+    r"|discount|unik|(?:kode)?pos|postal|zip|hubungi|call|ending(?: in)?|berakhiran|tahun"
+    r"|sisa|kurang)"
 )
 _AFTER_TRADE_WORD: Final = _pattern(
     rf"\b{_TRADE_WORD}(?:nya)?(?: (?:code|number|nomor|no|id|anda|saya|kamu|adalah|is))*\.?{_LINK}"
@@ -117,10 +115,10 @@ def _is_code(text: str, number: re.Match[str]) -> bool:
         return False
     if _BEFORE_CODE_NAME.match(after):
         return True
-    if _AFTER_CODE_NAME.search(before) and not number[0].endswith("000"):
+    if _AFTER_CODE_NAME.search(before) and not number[0].endswith(("000", "500")):
         return True
 
-    has_warning = _WARNING.search(before) or _WARNING.search(after)
+    has_warning = _WARNING.search(before + after.lstrip())
     return bool(has_warning and (_AFTER_ANY_CODE.search(before) or _BEFORE_ANY_CODE.match(after)))
 
 
