@@ -3,6 +3,7 @@
 import pytest
 import pytest_asyncio
 
+from commerce_agent.application.services.payments.escalations import is_kept
 from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.work import lines_of
@@ -82,3 +83,14 @@ async def test_every_page_asks_to_return_other_money(sale):
     await sale.work.overpayment()
     for page in await pages_about_the_money(sale):
         assert "money to return" in page or "to be returned" in page
+
+
+@pytest.mark.parametrize(("asked", "line"), [(0, KEPT), (5_000, TO_RETURN)])
+async def test_money_is_not_kept_while_a_refund_is_due(sale, held, gateway_db, asked, line):
+    ask = "UPDATE payments SET refund_asked = $2 WHERE id = $1 RETURNING tenant_id"
+    tenant = await gateway_db.fetchval(ask, held, asked)
+
+    assert await money_on_home(sale) == {line}
+    async with sale.work.uow(tenant) as uow:
+        payment = await uow.payments.get(held)
+        assert await is_kept(uow, payment) == (line == KEPT)

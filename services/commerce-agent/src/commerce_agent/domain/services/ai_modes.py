@@ -25,9 +25,10 @@ def privacy_allows_reading(channel: Channel, customer: Customer) -> bool:
     return customer.ai_mode is not AiMode.PRIVATE and not channel.awaits_private_contacts
 
 
-def has_mode(channel: Channel, customer: Customer) -> bool:
+def has_mode(channel: Channel, customer: Customer | None) -> bool:
     """Check whether any choice of the owner may keep the AI from answering a chat."""
-    return chat_mode(channel, customer) is not None or channel.awaits_private_contacts
+    mode = chat_mode(channel, customer) if customer else channel.ai_mode
+    return mode is not None or channel.awaits_private_contacts
 
 
 def may_demo_model_answer(channel: Channel) -> bool:

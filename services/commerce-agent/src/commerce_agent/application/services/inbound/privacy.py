@@ -12,6 +12,7 @@ from commerce_agent.application.services.conversations.masking import (
 from commerce_agent.application.services.inbound.result import IngestResult, overall_result
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.services.ai_modes import has_mode
 from shared.channels.events import (
     AckEvent,
     ChannelEvent,
@@ -36,9 +37,9 @@ _IN_CHAT: Final = (
 
 async def is_under_mode(uow: UnitOfWork, channel: Channel, addresses: Sequence[str]) -> bool:
     """Apply `has_mode` to addresses that may have no customer yet."""
-    if channel.ai_mode is not None or channel.awaits_private_contacts:
+    if has_mode(channel, None):
         return True
-    return any(owner.ai_mode for owner in await uow.customers.owners_of(addresses))
+    return any(has_mode(channel, owner) for owner in await uow.customers.owners_of(addresses))
 
 
 async def mask_under_mode(

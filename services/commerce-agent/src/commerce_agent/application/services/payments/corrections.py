@@ -279,13 +279,13 @@ async def _enter_again(
     differences = await _differences(uow, wrong, came)
     order = await uow.orders.get(wrong.order_id)
     at = await uow.now()
+    report_unapplied = keep_unapplied if await is_kept(uow, wrong) else escalate_unapplied
     refunds = wrong.withdraw_refunds(actor=actor)
     await uow.flush()  # the database lets no refunded payment be reversed
     repaid = wrong.withdraw_advances(actor=actor)
     borne = wrong.withdraw_fees(actor=actor)
     applied = {key: part + differences.get(key, 0) for key, part in wrong.applied.items()}
     unapplied = wrong.balance.unapplied
-    report_unapplied = keep_unapplied if await is_kept(uow, wrong) else escalate_unapplied
     fees = wrong.kept_fees
     reason = optional_line(reason, field="reason", longest=limits.REASON)
     await _void(uow, wrong, reason=reason, actor=actor, at=at)

@@ -104,9 +104,9 @@ async def keep_unapplied(uow: UnitOfWork, order: Order, payment: Payment) -> Non
 
 
 async def is_kept(uow: UnitOfWork, payment: Payment) -> bool:
-    """Check that staff keep a payment's unapplied money, and that no more has come free since."""
+    """Check that staff keep a payment's unapplied money: no refund is due, no more came free."""
     kept = await uow.tickets.find_by_source(_source_key(payment, KEPT))
-    if kept is None or kept.status.is_unsolved:
+    if kept is None or kept.status.is_unsolved or payment.refund_due:
         return False
     return await uow.tickets.find_by_source(_source_key(payment, PaymentIssue.UNAPPLIED)) is None
 

@@ -23,4 +23,4 @@ IS_KEPT: Final = and_(
     _has_ticket(KEPT, tickets.c.status.not_in(UNSOLVED)),
     ~_has_ticket(PaymentIssue.UNAPPLIED),
 )
-"""As `is_kept`, while no refund is under way."""
+"""The SQL form of `is_kept`."""
