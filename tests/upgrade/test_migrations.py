@@ -36,7 +36,14 @@ from llm_worker.infrastructure.persistence import tables as llm_tables
 from shared.persistence import tables as shared_tables
 from shared.persistence.migrate import migrate, write_sql
 from shared.security.crypto import KeyRing
-from tests.support.rows import MASTER_KEY, a_channel, a_conversation, a_payment_account, a_tenant
+from tests.support.rows import (
+    MASTER_KEY,
+    a_channel,
+    a_conversation,
+    a_payment_account,
+    a_tenant,
+    an_inbound,
+)
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 RESILIENCE = Path("infra/docker/postgres/migrations/002_add_resilience_columns.sql")
@@ -335,6 +342,50 @@ async def test_conversations_of_before_are_not_reviewed_for_lost_sales(empty: Te
     new = await a_conversation(empty, tenant, channel, address="62812@c.us")
     query = f"SELECT id FROM conversations WHERE {commerce_tables.IS_UNREVIEWED_SQL}"
     assert [row["id"] for row in await empty.fetch(query)] == [new.id]
+
+
+async def test_only_ignored_webhooks_of_channels_lose_their_bodies(empty: TestDatabase) -> None:
+    await migrate(empty.owner_url, "0184")
+    await empty.execute(
+        "INSERT INTO inbox_events (id, tenant_id, source, endpoint_id, body, body_sha256, state)"
+        " SELECT gen_random_uuid(), $1, source, gen_random_uuid(), 'words', '', state"
+        " FROM unnest(ARRAY['waha', 'whatsapp_cloud', 'midtrans']) source,"
+        " unnest(ARRAY['received', 'stored', 'ignored', 'parked']) state",
+        await a_tenant(empty),
+    )
+
+    await migrate(empty.owner_url)
+
+    cleared = await empty.fetch("SELECT source, state FROM inbox_events WHERE body = ''")
+    assert set(map(tuple, cleared)) == {("waha", "ignored"), ("whatsapp_cloud", "ignored")}
+
+
+async def test_only_a_contact_that_a_message_made_is_from_a_chat(empty: TestDatabase) -> None:
+    await migrate(empty.owner_url, "0187")
+    tenant = await a_tenant(empty)
+    channel = await a_channel(empty, tenant)
+    made, entered, renamed, _without_message = [
+        await a_conversation(empty, tenant, channel, address=f"6281{n}@c.us", is_assisted=True)
+        for n in range(4)
+    ]
+    for chat in (made, entered, renamed):
+        await an_inbound(empty, chat)
+    await empty.execute(
+        "UPDATE customers SET created_at = now() - (id = $1)::int * interval '1 hour'",
+        entered.customer_id,
+    )
+    await empty.execute(
+        "INSERT INTO domain_events (id, tenant_id, name, version, occurred_at, body)"
+        " VALUES (gen_random_uuid(), $1, 'customer.updated', 1, now(),"
+        " jsonb_build_object('customer_id', $2::uuid, 'fields', ARRAY['name']))",
+        tenant,
+        renamed.customer_id,
+    )
+
+    await migrate(empty.owner_url)
+
+    found = await empty.fetchval("SELECT array_agg(id) FROM customers WHERE is_from_chat")
+    assert found == [made.customer_id]
 
 
 async def test_the_clock_uses_an_index(migrated: TestDatabase) -> None:

@@ -27,6 +27,20 @@ WHERE EXISTS (
       AND e.body ->> 'customer_id' = CAST(p.id AS text)
       AND e.body -> 'fields' ?| ARRAY['name', 'phone'])
 """
+# After a rollback, 0.6.0 renames contacts without knowing the column. A chat has no actor.
+_MARK_ENTERED = """
+    CREATE FUNCTION mark_contact_entered() RETURNS trigger LANGUAGE plpgsql AS $$
+    BEGIN
+        NEW.is_from_chat = false;
+        RETURN NEW;
+    END $$
+"""
+_ON_RENAME = """
+    CREATE TRIGGER mark_contact_entered BEFORE UPDATE OF name ON customers
+    FOR EACH ROW WHEN (NEW.name IS DISTINCT FROM OLD.name
+                       AND current_setting('app.actor', true) <> '')
+    EXECUTE FUNCTION mark_contact_entered()
+"""
 _AUDIT_SHOP = """
     CREATE OR REPLACE TRIGGER audit_shop AFTER UPDATE ON tenants
     FOR EACH ROW EXECUTE FUNCTION audit_row(
@@ -40,7 +54,7 @@ _AUDIT_SHOP = """
 
 
 def upgrade() -> None:
-    for statement in _STATEMENTS.split(";"):
+    for statement in (*_STATEMENTS.split(";"), _MARK_ENTERED, _ON_RENAME):
         op.execute(statement)
     op.execute(_AUDIT_SHOP.format(shown=" forgets_quiet_chats"))
 
@@ -48,6 +62,7 @@ def upgrade() -> None:
 def downgrade() -> None:
     op.execute(_AUDIT_SHOP.format(shown=""))
     op.execute("REVOKE SELECT (is_assisted) ON conversations FROM platform_sweeper")
+    op.execute("DROP FUNCTION mark_contact_entered CASCADE")
     op.execute("ALTER TABLE customers DROP is_from_chat")
     op.execute("ALTER TABLE conversations DROP forget_check_at")
     op.execute("ALTER TABLE tenants DROP forgets_quiet_chats")

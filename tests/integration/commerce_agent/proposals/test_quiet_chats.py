@@ -2,19 +2,24 @@
 
 import asyncio
 import time
+from contextlib import nullcontext
+from dataclasses import replace
 from functools import partial
 
 import pytest
 import pytest_asyncio
 
 from ai_platform.audit.audit import audit_database
+from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.imports.customer_writer import CustomerWriter
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.infrastructure.persistence.conversations import quiet_chats
 from commerce_agent.infrastructure.persistence.retention import SqlRetention
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.audit_actor import ActorKind, AuditActor, acting_as
 from shared.kernel.clock import utc_now
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
@@ -123,6 +128,15 @@ async def test_files_and_edits_go_and_history_brings_back_only_a_missed_message(
         "UPDATE conversations SET backlog_since = now()",
         in_chat("notes", "author, body", "'Rina', 'reseller'"),
         proposal("order"),
+        "INSERT INTO labels (tenant_id, id, name, color)"
+        " SELECT tenant_id, id, 'reseller', '#000000' FROM conversations;"
+        + in_chat(
+            "conversation_labels",
+            "label_id, batch_id, applied_by, actor",
+            "id, id, 'person', 'Rina'",
+        ),
+        "INSERT INTO unmatched_proofs (tenant_id, id, customer_id, path, mimetype, digest)"
+        " SELECT tenant_id, id, customer_id, 'a.jpg', 'image/jpeg', 'a' FROM conversations",
     ],
 )
 async def test_a_chat_that_is_needed_stays_and_is_not_checked_at_every_sweep(env, change):
@@ -231,3 +245,77 @@ async def test_a_chat_with_trade_is_never_checked_again(env, trade):
 
     assert await env.count("messages") == 2
     assert await sweep(env, 100) == 0
+
+
+@pytest.mark.parametrize("is_quiet", [True, False])
+@pytest.mark.parametrize("own", [CUSTOMER, "99887766554433@lid"])
+async def test_her_stored_notes_go_without_the_webhooks_of_others(env, own, is_quiet):
+    await env.db.execute("UPDATE customer_aliases SET address = $1", own)
+    hooks = replace(env.hooks, engine="WEBJS", **{"me" if own == CUSTOMER else "me_lid": own})
+    # A webhook that waits postpones the forgetting.
+    states = ["stored", "parked"] if is_quiet else ["stored", "parked", "received"]
+    for state in states:
+        await env.deliver(hooks.message(SECRET, chat=own, from_me=True))
+        await env.deliver(hooks.message("ada kopi?", chat="6281230000002@c.us"))
+        await env.db.execute(
+            "UPDATE inbox_events SET state = $1, processed_at = now() WHERE state = 'received'",
+            state,
+        )
+    await env.db.execute(
+        "WITH tasks AS (DELETE FROM queue_messages WHERE kind = 'inbox.waha' RETURNING *)"
+        " INSERT INTO dead_letters (id, tenant_id, queue, kind, key, payload, attempts, code)"
+        " SELECT id, tenant_id, queue, kind, key, payload, 1, 'failed' FROM tasks"
+    )
+
+    if is_quiet:
+        await sweep(env, 31)
+    else:
+        customers = CustomerService(uow=partial(SqlUnitOfWork, env.work.database), now=utc_now)
+        await customers.forget(env.tenant, (await env.conversation())["customer_id"])
+
+    assert await tables_with(env.db, SECRET) == []
+    assert await env.count("inbox_events", "body LIKE '%ada kopi?%'") == len(states)
+    assert await env.count("dead_letters") == len(states)
+
+
+@pytest.mark.parametrize(("day", "left"), [(2, 0), (10, 1)])
+async def test_only_the_webhooks_of_the_chats_period_are_searched(env, day, left):
+    await env.deliver(env.hooks.ack("LATE", 3))
+    await env.db.execute(
+        f"UPDATE inbox_events SET state = 'stored', processed_at = now() + interval '{day} days'"
+        " WHERE state = 'received'"
+    )
+    await sweep(env, 31)
+    assert await env.count("inbox_events", "body LIKE '%LATE%'") == left
+
+
+@pytest.mark.parametrize(("day", "bodies"), [(28, ["promo", "mau"]), (20, ["mau"])])
+async def test_an_answer_finds_the_recent_broadcast_of_a_forgotten_chat(env, day, bodies):
+    await env.db.execute(
+        f"UPDATE messages SET received_at = now() + interval '{day} days', body = 'promo',"
+        " content = jsonb_build_object('broadcast_list', native_id) WHERE direction = 'out'"
+    )
+    await sweep(env, 31)
+    await env.deliver(env.hooks.message("mau", at=time.time() + 31 * DAY))
+    await env.do(await env.claim("inbox.waha"))
+    stored = await env.db.fetchval("SELECT array_agg(body ORDER BY received_at) FROM messages")
+    assert stored == bodies
+
+
+async def test_an_imported_contact_stays_without_the_chat(env):
+    row = SheetRow(2, {"phone": await env.db.fetchval("SELECT phone FROM customers")})
+    async with SqlUnitOfWork(env.work.database, env.tenant) as uow:
+        await CustomerWriter(tenant_id=env.tenant, at=utc_now()).take(uow, [row], lock=True)
+        await uow.commit()
+    await sweep(env, 31)
+    assert (await env.count("messages"), await env.count("customers")) == (0, 1)
+
+
+@pytest.mark.parametrize("by_staff", [True, False])
+async def test_a_contact_that_staff_named_during_a_rollback_stays(env, by_staff):
+    with acting_as(AuditActor(kind=ActorKind.MEMBER)) if by_staff else nullcontext():
+        async with SqlUnitOfWork(env.work.database, env.tenant) as uow:
+            await uow.tx.connection.exec_driver_sql("UPDATE customers SET name = 'Bu Ani'")
+            await uow.commit()
+    await sweep(env, 31)
+    assert (await env.count("messages"), await env.count("customers")) == (0, by_staff)

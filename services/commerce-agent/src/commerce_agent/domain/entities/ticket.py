@@ -36,6 +36,8 @@ PLATFORM: Final = "platform"
 """The actor recorded for automatic changes."""
 CALLED_OFF_TICKET: Final = "called off "
 """With an order's id, the source key of the ticket that says its chat has called it off."""
+INCOMPLETE_TICKET: Final = "incomplete "
+"""With a chat's id and a date, the source key of the ticket for a reading that is incomplete."""
 _SLA_TIMERS: Final = ("first_reply", "resolution")
 MAX_CHECKLIST_ITEMS: Final = 50
 MAX_WATCHERS: Final = 50

@@ -34,7 +34,7 @@ from commerce_agent.domain.services.ai_modes import has_mode
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.channels.events import MessageEvent
 from shared.channels.quotes import QUOTED_MEDIA
-from shared.kernel.ids import new_id
+from shared.kernel.ids import ChannelId, new_id
 
 
 async def file_with_sender(
@@ -83,10 +83,17 @@ async def file_with_recipient(
                 await schedule_reading(uow, conversation, at=await uow.now())
             return stored_result(conversation.id) if is_new else ignored("duplicate")
 
+    await hold_broadcast(uow, channel.id, addresses, body)
+    return stored_result(None, "early")
+
+
+async def hold_broadcast(
+    uow: UnitOfWork, channel_id: ChannelId, addresses: tuple[str, ...], body: dict[str, Any]
+) -> None:
+    """Hold a broadcast, in the form of `_to_json`, until its recipient has a chat."""
     for address in addresses:
         held = OutOfOrderEvent(kind="broadcast", body=body, chat=address)
-        await uow.out_of_order.add(channel.id, event.native_id, held)
-    return stored_result(None, "early")
+        await uow.out_of_order.add(channel_id, body["native_id"], held)
 
 
 async def load_broadcasts(

@@ -11,16 +11,20 @@ from typing import Any, Final
 from uuid import UUID
 
 from sqlalchemy import Row, select, text, update
+from sqlalchemy.dialects.postgresql import JSONB
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
+from commerce_agent.application.ports.inbound import OUT_OF_ORDER_RETENTION
 from commerce_agent.application.services.conversations.forgotten_messages import FORGET_AFTER
+from commerce_agent.application.services.inbound.broadcast_lists import hold_broadcast
 from commerce_agent.application.tasks import removal_task
 from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.ticket import INCOMPLETE_TICKET
 from commerce_agent.domain.events.customer_events import CustomerForgotten
-from commerce_agent.infrastructure.persistence.customers.erasure import (
-    HAS_OPEN_ORDER_SQL,
+from commerce_agent.infrastructure.persistence.conversations.quiet_chat_erasure import (
     erase_quiet_chat,
 )
+from commerce_agent.infrastructure.persistence.customers.erasure import HAS_OPEN_ORDER_SQL
 from commerce_agent.infrastructure.persistence.reports.totals import FORCE_REPLAN, anonymise_facts
 from commerce_agent.infrastructure.persistence.tables import (
     conversations,
@@ -45,7 +49,7 @@ _HAS_TRADE: Final = f"""
     OR EXISTS (SELECT FROM tickets WHERE {_IN_CHAT})
     OR EXISTS (SELECT FROM tickets WHERE {_OF_CONTACT})
     OR EXISTS (SELECT FROM tickets WHERE tenant_id = :tenant AND source_key = ANY(ARRAY(
-        SELECT 'incomplete ' || c.id || to_char(day, ' YYYY-MM-DD')
+        SELECT '{INCOMPLETE_TICKET}' || c.id || to_char(day, ' YYYY-MM-DD')
         FROM generate_series(c.created_at - interval '1 day', platform_now(), '1 day') day)))
 """
 _HAS_OPEN_WORK: Final = f"""
@@ -85,6 +89,15 @@ _FACTS: Final = text(
     WHERE c.tenant_id = :tenant AND c.id = :chat AND p.tenant_id = :tenant AND p.id = :customer
     """
 )
+_RECENT_BROADCASTS: Final = text(
+    f"""
+    SELECT jsonb_build_object(
+        'native_id', native_id, 'own', true, 'sender', sender, 'at', sent_at,
+        'content_type', content_type, 'text', body, 'content', content) AS body
+    FROM messages WHERE {_IN_CHAT} AND received_at > :since AND revoked_at IS NULL
+      AND direction = 'out' AND content ? '{BROADCAST_LIST}'
+    """
+).columns(body=JSONB)
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,6 +171,11 @@ async def _check(uow: SqlUnitOfWork, chat: Conversation) -> bool:
 
 async def _erase(uow: SqlUnitOfWork, chat: Conversation, facts: Row[Any], *, at: datetime) -> None:
     customer = await uow.customers.get(chat.customer_id)
+    recent = {"tenant": chat.tenant_id, "chat": chat.id, "since": at - OUT_OF_ORDER_RETENTION}
+    # These may still be answered. Waiting instead would keep a weekly list's chats for ever.
+    for body in await uow.tx.connection.scalars(_RECENT_BROADCASTS, recent):
+        await hold_broadcast(uow, chat.channel_id, customer.addresses, body)
+
     files = await erase_quiet_chat(
         uow.tx.connection,
         chat,

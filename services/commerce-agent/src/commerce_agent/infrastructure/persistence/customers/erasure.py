@@ -1,18 +1,16 @@
 """Erase a customer's personal data, while anonymised orders remain for accounting."""
 
 from collections.abc import Sequence
-from datetime import datetime
-from typing import Final
+from typing import Any, Final
 
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.tasks import FORGET_TASK
-from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
 from commerce_agent.infrastructure.persistence.customers.erased_addresses import record_erasure
+from commerce_agent.infrastructure.persistence.customers.webhook_erasure import erase_webhooks
 from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
 from commerce_agent.infrastructure.persistence.reports.totals import remove_facts
 from shared.alerts import WHATSAPP_ALERT_TASK
@@ -20,7 +18,6 @@ from shared.jobs import ERASED_TEXT, STAFF_ASSISTANT_TEMPLATE
 from shared.kernel.ids import ConversationId, TenantId
 from shared.media.kinds import is_private
 from shared.persistence.metadata import sql_list
-from shared.persistence.tables import ACTIVITY
 
 HAS_OPEN_ORDER_SQL: Final = f"""
     EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer
@@ -75,25 +72,6 @@ _NUMBERS: Final = text(
         SELECT address FROM customer_aliases WHERE tenant_id = :tenant AND customer_id <> :customer)
     """
 )
-# The hash is preserved, so a redelivered webhook is still recognised as a duplicate. One that is
-# about to be processed is a new message; one whose task was given up would stay for ever.
-_CLEAR_WEBHOOK_BODIES: Final = """
-    WITH cleared AS (
-        UPDATE inbox_events
-        SET body = '', headers = '{}', processed_at = coalesce(processed_at, platform_now()),
-            state = CASE state WHEN 'received' THEN 'ignored' ELSE state END
-        WHERE tenant_id = :tenant
-          AND (state <> 'received' OR CAST(id AS text) IN (
-               SELECT key FROM dead_letters WHERE tenant_id = :tenant AND redriven_at IS NULL))
-          AND (id IN (SELECT inbox_id FROM messages WHERE tenant_id = :tenant
-                      AND conversation_id = ANY(:conversations))
-               OR EXISTS (SELECT FROM unnest(CAST(:numbers AS text[])) AS n
-                          WHERE position(convert_to(n, 'UTF8') IN body) > 0))
-        RETURNING id
-    )
-    DELETE FROM dead_letters
-    WHERE tenant_id = :tenant AND key IN (SELECT CAST(id AS text) FROM cleared)
-"""
 _CLEAR_FREE_TEXT: Final = """
     WITH bought AS (
         UPDATE orders SET delivery = NULL, note = '', tracking = '', version = version + 1,
@@ -156,7 +134,7 @@ _CLEAR_FREE_TEXT: Final = """
            erase_provider_responses(ARRAY(TABLE paid))
 """
 # The gateway erases these jobs' texts unless it crashes. An old one may name a merged conversation.
-_CLEAR_ASSISTANT_JOBS: Final = f"""
+CLEAR_ASSISTANT_JOBS: Final = f"""
     UPDATE jobs SET prompt = '{ERASED_TEXT}',
                     result = CASE WHEN result IS NOT NULL THEN '{ERASED_TEXT}' END
     WHERE tenant_id = :tenant AND template_name = '{STAFF_ASSISTANT_TEMPLATE}'
@@ -183,7 +161,7 @@ def _deletions(*rows: tuple[str, str]) -> list[str]:
     ]
 
 
-_DELETE_CHAT_ROWS: Final = _deletions(
+DELETE_CHAT_ROWS: Final = _deletions(
     (
         "turn_steps",
         "turn_id IN (SELECT id FROM turns WHERE tenant_id = :tenant"
@@ -242,61 +220,18 @@ _DELETE_CUSTOMER: Final = """
       AND NOT EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer)
 """
 _AUDIT: Final = "SELECT audit_write(:tenant, 'customer.erased', :customer, '', '{}')"
+ERASE_CONTACT: Final = (*_DELETE_CONTACT_ROWS, _ANONYMISE_CUSTOMER, _DELETE_CUSTOMER, _AUDIT)
 _ERASE_STATEMENTS: Final = [
     text(each)
     for each in (
-        _CLEAR_WEBHOOK_BODIES,
         _CLEAR_FREE_TEXT,
-        _CLEAR_ASSISTANT_JOBS,
+        CLEAR_ASSISTANT_JOBS,
         _CLEAR_CONSOLE_RESPONSES,
-        *_DELETE_CHAT_ROWS,
+        *DELETE_CHAT_ROWS,
         *_DELETE_MENTIONS,
-        *_DELETE_CONTACT_ROWS,
-        _ANONYMISE_CUSTOMER,
-        _DELETE_CUSTOMER,
-        _AUDIT,
+        *ERASE_CONTACT,
     )
 ]
-
-# Quiet chats are erased every day, so these read only the chat's own period, or use its id.
-_CLEAR_CHAT_WEBHOOKS: Final = """
-    UPDATE inbox_events SET body = '', headers = '{}' WHERE tenant_id = :tenant AND id = ANY(ARRAY(
-        SELECT inbox_id FROM messages
-        WHERE tenant_id = :tenant AND conversation_id = ANY(:conversations)
-        UNION
-        SELECT id FROM inbox_events
-        WHERE tenant_id = :tenant
-          AND (state IN ('stored', 'ignored') AND body <> '' AND processed_at >= :since
-               OR state = 'parked')
-          AND EXISTS (SELECT FROM unnest(CAST(:numbers AS text[])) AS n
-                      WHERE position(convert_to(n, 'UTF8') IN body) > 0)))
-"""
-_CLEAR_CHAT_EVENTS: Final = f"""
-    SELECT erase_history(:conversations, '{{}}') WHERE EXISTS (
-        SELECT FROM turns WHERE tenant_id = :tenant AND {_IN_CONVERSATIONS}
-        UNION ALL
-        SELECT FROM domain_events WHERE conversation_key = ANY(:keys) AND {ACTIVITY}
-          AND name IN ('conversation.handed_over', 'conversation.returned'))
-"""  # noqa: S608 - constants
-# The audit compares the budget's usage with the journals.
-_KEEP_USAGE: Final = """
-    INSERT INTO removed_job_usage AS u (tenant_id, tokens, cost_nanos)
-    SELECT tenant_id, coalesce(sum((body ->> 'tokens_in')::bigint), 0)
-                      + coalesce(sum((body ->> 'tokens_out')::bigint), 0),
-           coalesce(sum((body ->> 'cost_nanos')::bigint), 0)
-    FROM turn_steps WHERE tenant_id = :tenant AND kind = 'model' AND turn_id = ANY(ARRAY(
-        SELECT id FROM turns WHERE conversation_id = ANY(:conversations)))
-    GROUP BY tenant_id
-    ON CONFLICT (tenant_id) DO UPDATE
-    SET tokens = u.tokens + excluded.tokens, cost_nanos = u.cost_nanos + excluded.cost_nanos
-"""
-_QUIET_CHAT_STATEMENTS: Final = (
-    _CLEAR_CHAT_WEBHOOKS,
-    _CLEAR_CHAT_EVENTS,
-    f"{_CLEAR_ASSISTANT_JOBS} AND created_at >= :since",
-    _KEEP_USAGE,
-    *_DELETE_CHAT_ROWS,
-)
 
 
 async def erase_customer_data(
@@ -314,56 +249,40 @@ async def erase_customer_data(
     Returns:
         The paths of the chat attachments, or ``None`` if an open order or send blocked the erasure.
     """
-    params = _params(tenant_id, customer_id, conversations, addresses)
+    params = await erasure_params(connection, tenant_id, customer_id, conversations, addresses)
     if (await connection.execute(_BUSY, params)).scalar_one():
         return None
-    files = (await connection.execute(_FILES, params)).scalars().all()
-    numbers = (await connection.execute(_NUMBERS, params)).scalars().all()
-    params["numbers"] = numbers
-    await record_erasure(connection, tenant_id, numbers)
+    files = await private_files(connection, params)
+    await record_erasure(connection, tenant_id, params["numbers"])
+    await erase_webhooks(connection, params)
     for chat in conversations:
         await SqlKnowledgeRepository(connection, tenant_id).erase_quotes(chat)
     for statement in _ERASE_STATEMENTS:
         await connection.execute(statement, params)
     await remove_facts(connection, tenant_id, conversations)  # they quote searches
+    return files
+
+
+async def private_files(connection: AsyncConnection, params: dict[str, Any]) -> list[str]:
+    """List the paths of a customer's attachments and proofs."""
+    files = await connection.scalars(_FILES, params)
     return [path for path in files if is_private(path)]
 
 
-async def erase_quiet_chat(
+async def erasure_params(
     connection: AsyncConnection,
-    chat: Conversation,
-    customer: Customer,
-    *,
-    since: datetime,
-    until: datetime,
-    with_contact: bool,
-) -> Sequence[str]:
-    """Delete a locked chat of a customer without orders, and return the paths of its files.
-
-    Its messages arrived between ``since`` and ``until``.
-    """
-    params = _params(chat.tenant_id, customer.id, [chat.id], customer.addresses)
-    files = (await connection.execute(_FILES, params)).scalars().all()
-    numbers = (await connection.execute(_NUMBERS, params)).scalars().all()
-    params |= {"numbers": numbers, "since": since}
-    await record_erasure(connection, chat.tenant_id, numbers, until=until)
-
-    of_contact = (*_DELETE_CONTACT_ROWS, _DELETE_CUSTOMER, _AUDIT) if with_contact else ()
-    for statement in (*_QUIET_CHAT_STATEMENTS, *of_contact):
-        await connection.execute(text(statement), params)
-    return [path for path in files if is_private(path)]
-
-
-def _params(
     tenant_id: TenantId,
     customer_id: CustomerId,
     conversations: Sequence[ConversationId],
     addresses: Sequence[str],
-) -> dict[str, object]:
-    return {
+) -> dict[str, Any]:
+    """Build the parameters that the statements of an erasure share."""
+    params: dict[str, Any] = {
         "tenant": tenant_id,
         "customer": customer_id,
         "conversations": list(conversations),
         "keys": [str(each) for each in conversations],
         "addresses": list(addresses),
     }
+    numbers = await connection.scalars(_NUMBERS, params)
+    return params | {"numbers": numbers.all()}
