@@ -49,7 +49,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
-from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
+from commerce_agent.domain.entities.ticket import INCOMPLETE_TICKET, PLATFORM, TicketDraft
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, TurnId
@@ -310,6 +310,6 @@ async def _report_incomplete(uow: UnitOfWork, chat: ChatToRead, public_url: str)
     text = SystemText(
         "reading_incomplete", {"link": f"{public_url}/console/inbox/{turn.conversation_id}"}
     )
-    key = f"incomplete {turn.conversation_id} {turn.now.date()}"
+    key = f"{INCOMPLETE_TICKET}{turn.conversation_id} {turn.now.date()}"
     draft = TicketDraft.of_system(text, priority=TicketPriority.MEDIUM, source_key=key)
     await open_ticket(uow, draft, opened_by=PLATFORM)
