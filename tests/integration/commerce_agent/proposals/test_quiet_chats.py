@@ -181,6 +181,17 @@ async def test_her_message_restarts_the_days_unless_it_went_to_a_list(env, conte
     assert await env.count("conversations") == 0
 
 
+async def test_a_quiet_chat_is_forgotten_after_she_has_tried_the_ai(env):
+    await env.db.jump(10 * DAY)
+    for mode in ("answer", "assist"):
+        await env.set_mode(mode)
+        await env.drain()
+
+    await sweep(env, 31)
+
+    assert await env.count("conversations") == 0
+
+
 async def test_a_message_that_is_not_stored_yet_keeps_the_chat(env):
     await env.deliver(env.hooks.message("ada kopi?"))
     await sweep(env, 31)

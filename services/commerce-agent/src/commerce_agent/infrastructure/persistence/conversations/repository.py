@@ -12,6 +12,7 @@ from sqlalchemy import (
     ColumnElement,
     Select,
     bindparam,
+    exists,
     func,
     literal_column,
     or_,
@@ -22,6 +23,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import INTERVAL
 from sqlalchemy.ext.asyncio import AsyncConnection
 
+from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.domain.entities.conversation import (
     ASSISTED,
     SHOP_PAUSE,
@@ -55,7 +57,7 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.mapping import from_row, to_row
-from shared.persistence.tables import channels
+from shared.persistence.tables import channels, sends
 
 _NOW = func.platform_now()
 _BY_ID = (
@@ -164,10 +166,17 @@ _PENDING_AI_REPLY = text(
       AND state IN ('pending', 'sending', 'unknown')
     """
 )
+_HAS_AI_REPLY = exists().where(
+    sends.c.tenant_id == conversations.c.tenant_id,
+    sends.c.conversation_id == conversations.c.id,
+    sends.c.kind == SendKind.AI,
+)
 _FOLLOWS_MODE = or_(
     conversations.c.is_assisted,
     conversations.c.owner_reason == ASSISTED,
     conversations.c.last_message_at > text("platform_now() - interval '7 days'"),
+    # A chat that the AI has never answered is assisted again, so that it can be forgotten.
+    conversations.c.last_message_at.is_not(None) & ~_HAS_AI_REPLY,
 )
 _MAX_OPEN_ATTEMPTS = 5
 """A conversation can be merged into another between two statements, so `open` retries."""
