@@ -206,7 +206,7 @@ async def try_persona(page, llm):
     await page.locator("[name=tone][value=formal]").check()
     await page.locator("[name=hand_over_rules]").fill("Pesanan untuk pernikahan")
     await page.locator("[name=hand_over_words]").fill("grosir")
-    await press(page, "Simpan")
+    await press(page.locator("form:has(#behaviour)"), "Simpan")
     await page.get_by_text("AI mengikutinya").wait_for()
     llm.rule = lambda _: Say("Selamat datang, saya Sari.")
     for text, answer in (("halo", "saya Sari"), ("ada harga grosir?", "AI menyerahkan")):
