@@ -1,5 +1,7 @@
 """Staff and programs decide the chats that look personal, and start the readings that wait."""
 
+import re
+
 import pytest
 import pytest_asyncio
 
@@ -71,11 +73,24 @@ async def test_only_an_admin_makes_them_private_which_erases_them(paused, shop):
 
 async def test_an_order_ends_the_pause_and_a_stale_tap_erases_nothing(paused):
     await paused.by_hand()
-    await decide(paused, "private")
+    assert await decide(paused, "private") == "done"
     await paused.run_tasks()
 
     assert await paused.stored("conversations", "personal_since") == [None]
     assert await paused.stored("messages", "id")
+
+
+@pytest.mark.parametrize("has_written", [True, False])
+async def test_a_message_that_the_page_lacked_is_not_erased(paused, owner, has_written):
+    page = await paused.http.get("/console/proposals", headers=owner)
+    shown_until = re.search(r'name="shown_until" value="(.+?)"', page.text)[1]
+    if has_written:
+        await set_chat(paused, "last_message_at = now()")
+
+    form = {"chats": [str(paused.chat.id)], "shown_until": shown_until}
+    assert await paused.tap("personal", "private", **form) == "done"
+
+    assert bool(await paused.stored("messages", "id")) is has_written
 
 
 @pytest.mark.parametrize("action", ["allow-reading", "make-private"])

@@ -29,6 +29,7 @@ class PersonalChat:
     paused_at: datetime
     last_message: str | None
     """``None`` for a file without a caption."""
+    last_message_at: datetime | None
     has_new_messages: bool
 
 
@@ -58,6 +59,7 @@ class SqlPersonalChatQueries(SqlQueries):
                 customers.c.phone,
                 chat.personal_since.label("paused_at"),
                 last_message.scalar_subquery().label("last_message"),
+                chat.last_message_at,
                 HAS_NEW_MESSAGES.label("has_new_messages"),
             )
             .join_from(conversations, customers)

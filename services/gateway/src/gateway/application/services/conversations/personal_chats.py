@@ -1,6 +1,7 @@
 """Staff's decisions on the chats that are paused because they look personal."""
 
 from dataclasses import dataclass
+from datetime import datetime
 
 from commerce_agent.application.services.conversations.contact_modes import ContactModeService
 from commerce_agent.application.services.conversations.personal_pause import (
@@ -17,6 +18,11 @@ from shared.persistence.unit_of_work import all_or_nothing
 class ChatNotPaused(Conflict):
     code = "chat_not_paused"
     message = "This chat no longer waits for a decision."
+
+
+class ChatHasNewMessages(Conflict):
+    code = "chat_has_new_messages"
+    message = "A chat has new messages. Check them for a sale first."
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,9 +46,18 @@ class PersonalChats:
             await uow.commit()
 
     async def make_private(
-        self, tenant_id: TenantId, conversation_id: ConversationId, caller: Caller, *, erase: bool
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        caller: Caller,
+        *,
+        erase: bool,
+        shown_until: datetime | None = None,
     ) -> None:
-        """Make the contact private, unless they have ordered since the chat was listed."""
+        """Make the contact private, unless they have ordered since the chat was listed.
+
+        Raises `ChatHasNewMessages` for a message after ``shown_until``, which may be an order.
+        """
         if erase:
             caller.require(Scope.TENANT_WRITE)
         async with all_or_nothing():
@@ -51,6 +66,9 @@ class PersonalChats:
                 await review_pause(uow, conversation)
                 if conversation.personal_since is None:
                     raise ChatNotPaused
+                last_at = conversation.last_message_at
+                if shown_until and last_at and last_at > shown_until:
+                    raise ChatHasNewMessages
                 await uow.commit()
             await self.contacts.set_mode(
                 tenant_id, conversation.customer_id, AiMode.PRIVATE, erase=erase, actor=caller.name

@@ -4,7 +4,7 @@ from contextlib import suppress
 from typing import Annotated, Final
 
 from fastapi import Form, Response
-from pydantic import Field
+from pydantic import AwareDatetime, Field
 
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from gateway.application.services.conversations.personal_chats import ChatNotPaused, PersonalChats
@@ -25,6 +25,8 @@ MAX_PERSONAL_CHATS: Final = 50
 
 class ListedChatsForm(FormModel):
     chats: list[ConversationId] = Field(default=[], max_length=MAX_PERSONAL_CHATS)
+    shown_until: AwareDatetime | None = None
+    """The time of the latest message on the page."""
 
 
 @router.post("/read")
@@ -44,9 +46,15 @@ async def make_private(
     message = _("Private contacts saved")
     for conversation_id in form.chats:
         try:
-            await personal.make_private(view.tenant_id, conversation_id, view.caller, erase=True)
+            await personal.make_private(
+                view.tenant_id,
+                conversation_id,
+                view.caller,
+                erase=True,
+                shown_until=form.shown_until,
+            )
         except ConversationNotFound:  # erased by an earlier tap, or with the contact's other chat
             continue
         except Conflict as error:
-            message = _("Not all were made private. %(reason)s") % {"reason": error_message(error)}
+            message = _("Not all were made private. %(reason)s", reason=error_message(error))
     return done(message)
