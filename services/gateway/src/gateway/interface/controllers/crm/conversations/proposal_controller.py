@@ -36,6 +36,10 @@ from gateway.application.services.conversations.proposal_rights import (
 )
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.controllers.crm.conversations.proposal_sources import (
+    ProposalSourceResponse,
+    UnreadFileResponse,
+)
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
@@ -49,7 +53,6 @@ from gateway.interface.schemas.common import (
     page_of,
 )
 from gateway.interface.schemas.money import MoneyInput
-from gateway.interface.schemas.proposal_sources import ProposalSourceResponse, UnreadFileResponse
 from gateway.interface.schemas.units import ShownUnit, UnitBody
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
