@@ -47,7 +47,7 @@ class ChatToRead:
     may_reply: bool = False
     must_reply: bool = False
     drafts_reply: bool = True
-    """False if nobody would see a draft in time. Its check costs a model call."""
+    """False if staff would not see a draft in time. Its check costs a model call."""
 
     def proposal(self, content: ProposalContent, quoted_ids: Sequence[UUID]) -> Proposal:
         """Make a proposal for this chat."""

@@ -1,4 +1,4 @@
-"""The time at which an assisted chat is read if nobody asks for it sooner."""
+"""The time at which an assisted chat is read unless it is requested sooner."""
 
 from datetime import datetime, timedelta
 from typing import Final

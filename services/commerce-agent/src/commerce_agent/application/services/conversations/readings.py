@@ -69,7 +69,7 @@ async def _needs_reading(uow: UnitOfWork, conversation: Conversation, *, by_staf
 async def _needed_at(uow: UnitOfWork, conversation: Conversation, at: datetime) -> datetime | None:
     """Return until when a reading can wait, so that one model call covers a day's messages.
 
-    Returns ``None`` if somebody waits for it: staff, a program, or a customer with a basket.
+    Returns ``None`` if staff, a program or a customer with a basket are waiting for it.
     """
     if not conversation.is_assisted or conversation.is_reading_asked:
         return None

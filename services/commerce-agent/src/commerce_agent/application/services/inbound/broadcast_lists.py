@@ -1,7 +1,7 @@
 """Files a message of a phone's broadcast list in a private chat, as context. Callers commit.
 
-It needs no reply, answers nobody, and causes no event. Its file is downloaded only once
-somebody writes in the chat, because most such messages are never answered.
+It needs no reply, ends no wait, and causes no event. Its file is downloaded only once
+either side writes in the chat, because most such messages are never answered.
 """
 
 from collections.abc import Mapping
@@ -99,7 +99,7 @@ async def hold_broadcast(
 async def load_broadcasts(
     uow: UnitOfWork, channel: Channel, customer: Customer, conversation: Conversation
 ) -> None:
-    """Add the held broadcasts and their files to a locked chat in which somebody writes."""
+    """Add the held broadcasts and their files to a locked chat in which either side writes."""
     if not has_mode(channel, customer):
         return
     if not conversation.inbound_seq:  # later ones find the chat

@@ -49,7 +49,7 @@ class ReadingRequests:
         *,
         drafts_reply: bool = True,
     ) -> None:
-        """End the wait for the evening in one chat or all, because somebody looks at proposals."""
+        """End the wait for the evening in one chat or all, because their proposals are viewed."""
         async with self.uow(tenant_id) as uow:
             now = await uow.now()
             waiting = await uow.proposals.chats_to_read(due_after=now + QUIET_TIME)

@@ -16,7 +16,7 @@ router = console_router("/console/settings/quiet-chats", Scope.TENANT_WRITE)
 
 
 async def offers_forgetting(view: View, modes: Sequence[str | None]) -> bool:
-    """Check whether to ask this member: a number has assisted chats, and nobody has answered."""
+    """Check whether to ask this member: a number has assisted chats, and it is not decided."""
     assists = AiMode.ASSIST in modes or AiMode.AFTER_HOURS in modes
     if view.is_demo or not (assists and view.caller.may(Scope.TENANT_WRITE)):
         return False

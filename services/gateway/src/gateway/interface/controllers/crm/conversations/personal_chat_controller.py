@@ -43,7 +43,7 @@ class PersonalChatResponse(ResponseBody):
     phone: str | None
     paused_at: datetime
     last_message: str | None
-    has_new_messages: bool = Field(description="Somebody has written since `paused_at`.")
+    has_new_messages: bool = Field(description="Either side has written since `paused_at`.")
 
 
 class MakePrivateBody(RequestBody):
