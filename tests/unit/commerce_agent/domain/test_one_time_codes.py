@@ -19,6 +19,8 @@ TEXTS = [
     "Your code is {482 913}. Don't share it.",
     "Use {482913} to verify your account",
     "Gunakan kode {482913} untuk login",
+    "Masukkan kode {334810} untuk reset kata sandi",
+    "kd verifikasi {610044}",
     "Kode verifikasi (OTP) kamu:\n\n_{482000}_ jangan dibagikan",
     "otpnya {482913} ya, totalnya 150000",
     "kode OTP-nya {4 8 2 9 1 3}",

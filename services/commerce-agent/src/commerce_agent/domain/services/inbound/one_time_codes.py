@@ -32,7 +32,7 @@ _ISSUER: Final = (
 )
 _CODE_NAME: Final = (
     r"\b(?:otp|passcode|2fa|m-?pin|one[- ]time (?:password|pin|code)|(?:kode|sandi) sekali pakai"
-    r"|(?:kode|nomor) (?:verif(?:ikasi)?|keamanan|(?:au|o)tentikasi|otorisasi|aktivasi|login)"
+    r"|(?:kode|kd|nomor) (?:verif(?:ikasi)?|keamanan|(?:au|o)tentikasi|otorisasi|aktivasi|login)"
     r"|kode (?:rahasia|akses|pemulihan|reset|(?:masuk|konfirmasi) (?:anda|akun))"
     r"|(?:verification|security|log-?in|sign[- ]in|authentication|activation|reset) code"
     rf"|kode (?:konfirmasi )?{_ISSUER}|{_ISSUER} (?:confirmation )?code)(?:-?(?:nya|mu|ku))?\b"
@@ -57,7 +57,8 @@ _AFTER_ANY_CODE: Final = _pattern(rf"\b(?:kode|code|pin|otp)(?:nya|mu)?\b{_FEW_W
 _BEFORE_CODE_NAME: Final = _pattern(
     rf"\s*(?:adalah|merupakan|sebagai|itu|ini|is|as)(?: [\w-]+){{0,3}} (?:{_CODE_NAME})"
     r"|\s*(?:adalah pin anda|is your pin|untuk (?:login|(?:mem)?verifikasi (?:akun|nomor)"
-    r"|masuk ke akun)|to (?:log ?in|sign in|verify your (?:account|number|phone)))\b"
+    r"|masuk ke akun|reset (?:kata sandi|password|pin))"
+    r"|to (?:log ?in|sign in|verify your (?:account|number|phone)))\b"
 )
 _BEFORE_ANY_CODE: Final = _pattern(r"\s*(?:adalah kode|is your(?: \w+){0,2} code)\b")
 _WARNING: Final = _pattern(
