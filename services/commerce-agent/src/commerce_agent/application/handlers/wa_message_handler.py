@@ -202,11 +202,9 @@ class WAMessageHandler:
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Park an event that could not be stored, for later review. The caller commits."""
-        batch = _Batch(claim)
-        if arrival := await uow.inbox.find(_inbox_id(claim)):
-            with suppress(Exception):  # the parser's own failure may be why it was given up
-                batch.read(arrival)
-        body = await batch.kept_body(uow, parked(code))
+        arrival = await uow.inbox.find(_inbox_id(claim))
+        # The body is not parsed, because that may be what killed the earlier attempts.
+        body = await body_to_keep(uow, arrival, (), [parked(code)]) if arrival else None
         await uow.inbox.settle(_inbox_id(claim), InboxState.PARKED, code, body=body)
 
     async def _apply_next_with_retries(self, batch: _Batch) -> IngestResult | _Lookup:

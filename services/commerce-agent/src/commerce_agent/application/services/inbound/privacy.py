@@ -72,9 +72,14 @@ async def body_to_keep(
         return None
     alternates = [getattr(event, "alternate", None) for event in events]
     addresses = [address for address in (*chats, *alternates) if address]
-    for channel in await uow.channels.all():
-        is_named = any(channel.is_named(event.session) for event in events)
-        is_concerned = is_named or channel.id == arrival.endpoint_id
-        if is_concerned and await is_under_mode(uow, channel, addresses):
+    channels = await uow.channels.all()
+    named = [
+        channel
+        for channel in channels
+        if channel.id == arrival.endpoint_id
+        or any(channel.is_named(event.session) for event in events)
+    ]
+    for channel in named or channels:  # a body that was not parsed may be any number's
+        if await is_under_mode(uow, channel, addresses):
             return masked if is_parked else b""
     return None
