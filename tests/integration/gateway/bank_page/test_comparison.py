@@ -88,9 +88,9 @@ async def test_a_transfer_with_a_line_of_its_amount_waits_to_be_matched(bank):
 
 async def test_an_entry_counts_on_its_lines_day_and_a_reversed_one_not_at_all(bank):
     mistake = await bank.placed(("GAMIS-M", 2))
-    await bank.record(mistake, 212_000, paid_at=noon(1))
+    await bank.record(mistake, 212_000, paid_at=noon(2))
     await bank.must("POST", f"/orders/{mistake['id']}/reverse-payment", {"reason": "salah"})
-    line = await bank.reports(112_000, ago=1)
+    line = await bank.reports(112_000, ago=2)  # just after midnight, yesterday's would link itself
 
     receipt = await bank.record(await bank.placed(), 112_000)
     await bank.does(line, "link", entry=receipt["id"])
