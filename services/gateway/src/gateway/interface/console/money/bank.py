@@ -25,6 +25,7 @@ from commerce_agent.application.services.bank_lines.private_lines import Private
 from commerce_agent.application.services.bank_lines.service import BankLineService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
+from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
 from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
@@ -67,6 +68,7 @@ async def bank_page(
     lines: Service[BankLineQueries],
     private: Service[PrivateLineService],
     payment_settings: Service[PaymentSettingsService],
+    readings: Service[ReadingRequests],
     account: MoneyAccountId | None = None,
     line: UUID | None = None,
     show: Literal["unexplained", "missing", "private", "all"] = "unexplained",
@@ -75,7 +77,7 @@ async def bank_page(
     """Show one account; by default the one with the latest line. ``line`` shows only that line."""
     if view.region is None:
         # A line may be the money of a sale whose chat is still unread.
-        await view.readings.read_when_quiet(view.tenant_id, drafts_reply=False)
+        await readings.read_when_quiet(view.tenant_id, drafts_reply=False)
     tenant_id = view.tenant_id
     banks = [each for each in await accounts.in_use(tenant_id) if each.kind is AccountKind.BANK]
     named = await service.get(tenant_id, line) if line else None

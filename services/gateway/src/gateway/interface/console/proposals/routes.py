@@ -27,6 +27,9 @@ from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, Proposal
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
+from commerce_agent.infrastructure.persistence.proposals.personal_chats import (
+    SqlPersonalChatQueries,
+)
 from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from gateway.application.services.conversations.proposal_rights import (
     require_may_accept,
@@ -91,15 +94,18 @@ class EditedPaymentForm(RecordForm):
 @router.get("")
 async def proposals_page(
     view: CurrentView,
+    *,
     queries: Service[SqlProposalQueries],
     customers: Service[CustomerQueries],
     hand_overs: Service[SqlHandOverQueries],
+    personal_chats: Service[SqlPersonalChatQueries],
+    readings: Service[ReadingRequests],
     setup: Service[SetupServices],
     cursor: Cursor = None,
 ) -> Response:
     if view.region is None:  # a tab that is left open starts no readings
-        await view.readings.read_when_quiet(view.tenant_id, drafts_reply=False)
-    personal = await view.personal_chat_queries.list(view.tenant_id, limit=MAX_PERSONAL_CHATS)
+        await readings.read_when_quiet(view.tenant_id, drafts_reply=False)
+    personal = await personal_chats.list(view.tenant_id, limit=MAX_PERSONAL_CHATS)
     page = await queries.chats_with_work(view.tenant_id, limit=_CHATS_PER_PAGE, cursor=cursor)
     chats = []
     for conversation_id in () if view.region in ("reading", "personal") else page.data:

@@ -5,7 +5,9 @@ from typing import Annotated
 
 from fastapi import Form, Response
 
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.value_objects.ai_mode import AiMode
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done
 from gateway.interface.console.routing import console_router
@@ -26,9 +28,9 @@ async def offers_forgetting(view: View, modes: Sequence[str | None]) -> bool:
 
 @router.post("")
 async def switch_forgetting(
-    view: CurrentView, forgets: Annotated[bool, Form()] = False
+    view: CurrentView, tenants: Service[TenantService], forgets: Annotated[bool, Form()] = False
 ) -> Response:
-    await view.tenants.switch_forgetting(view.tenant_id, is_on=forgets)
+    await tenants.switch_forgetting(view.tenant_id, is_on=forgets)
     return done(
         _("Quiet chats will be forgotten") if forgets else _("All chats are kept"), reload=True
     )
