@@ -15,10 +15,9 @@ HIDDEN = """
     account_entries
     ai_test_results ai_tests alert_preferences broadcast_recipients broadcasts channels
     conversation_labels conversations customer_aliases customers domain_events drafts expenses
-    follow_ups knowledge_questions labels ledger_entries llm_usage lost_sales
+    file_readings follow_ups knowledge_questions labels ledger_entries llm_usage lost_sales
     memberships messages model_health
     notes order_lines order_numbers orders participants password_links
-    file_readings
     payment_accounts payment_events payment_proofs payments price_list_customers proposals
     push_subscriptions queue_messages reply_corrections returns sale_entries sandbox_payments
     second_factors sends shipments simulator_customers simulator_messages stock_movements
