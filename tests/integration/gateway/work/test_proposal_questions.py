@@ -432,6 +432,14 @@ async def test_the_rest_of_an_old_debt_stays_due_and_the_next_instalment_pays_it
     assert await sale.stored("sends", "body") == []
 
 
+async def test_money_for_another_old_debt_leaves_the_entered_one_due(sale):
+    debt = {"is_outside_books": True, "old_debt_total": rp(170_000)}
+    await sale.tap(await sale.payment(None, 100_000, **debt))
+
+    assert await sale.tap(await sale.payment(None, 33_000, is_outside_books=True)) == "done"
+    assert await sale.books() == [(170_000, 100_000), (33_000, 33_000)]
+
+
 async def test_one_sum_pays_its_order_and_a_part_of_an_old_debt(sale):
     debt = {"is_outside_books": True, "old_debt_total": rp(170_000)}
     await sale.tap(await sale.payment(await sale.tab(60_000), 160_000, **debt))

@@ -68,8 +68,8 @@ def plan_payment(
 ) -> list[PaymentPlan]:
     """Return the ways to book an amount, the likeliest first. ``debts`` are oldest first."""
     old_debt = PaymentPlan(use=PaymentUse.OLD_DEBT, old_debt=amount)
-    entered = [debt for debt in debts if debt.kind is SaleKind.OPENING_BALANCE]
-    others = entered if named and proposed.is_outside_books else debts
+    entered = [debt for debt in debts if _is_same_old_debt(debt, proposed, amount)]
+    others = entered if (named or entered) and proposed.is_outside_books else debts
     orders = _orders_to_pay(amount.amount, named, others, proposed.method)
     if orders:
         plans = _plans_for(orders, amount, proposed.method)
@@ -79,11 +79,17 @@ def plan_payment(
         plans.append(old_debt)
 
     # An earlier instalment may have entered the old debt since the chat was read.
-    is_entered = plans[0].pays_opening_balance and plans[0].surplus is None
+    is_entered = bool(entered) and plans[0].surplus is None
     if proposed.is_outside_books and not is_entered:
         plans.sort(key=lambda plan: plan.old_debt.amount if plan.old_debt else 0, reverse=True)
     plans = [_with_whole_debt(plan, proposed.old_debt_total) for plan in plans]
     return [_with_payday(plan, proposed.pay_by, named, debts) for plan in plans]
+
+
+def _is_same_old_debt(debt: Order, proposed: ProposedPayment, amount: Money) -> bool:
+    """Check for an opening balance whose total or rest is the old debt that the chat names."""
+    said = proposed.old_debt_total or amount
+    return debt.kind is SaleKind.OPENING_BALANCE and said in (debt.total, debt.outstanding)
 
 
 def _with_whole_debt(plan: PaymentPlan, total: Money | None) -> PaymentPlan:
